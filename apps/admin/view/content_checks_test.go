@@ -42,15 +42,11 @@ func TestTheQuestionsAboutTheEnd(t *testing.T) {
 
 	add("unclear-time", "end_week", func(w *contenttest.Window) {
 		w.Clipboard.Text = "Basen nieczynny\n24 listopada od godz. 9.00 zamykamy basen. Naprawa filtrów zajmie dwa dni."
-		w.Press("paste")
+		w.Press("paste", "first_line")
 	})
 	add("later-date", "end_date0", func(w *contenttest.Window) {
 		w.Press("new")
 		w.Type("title", "Wystawa szopek", "text", "Po otwarciu prace można oglądać do 20 grudnia.", "at", "4.12 18:00")
-	})
-	add("programme", "programme_end_yes", func(w *contenttest.Window) {
-		w.Clipboard.Text = "Grudzień w GOK\n2.12 godz. 17.00 Warsztaty\n5.12 godz. 16.00 Mikołajki\nNa bal zapisujemy do 28 grudnia."
-		w.Press("paste")
 	})
 	add("extended", "extended_yes", func(w *contenttest.Window) {
 		w.Press("new")
@@ -59,5 +55,5 @@ func TestTheQuestionsAboutTheEnd(t *testing.T) {
 		w.Edit("Objazd ulicy Polnej")
 		w.Type("until", "13.12")
 	})
-	checkScenes(t, "question-", scenes, "unclear-time", "later-date", "programme", "extended")
+	checkScenes(t, "question-", scenes, "unclear-time", "later-date", "extended")
 }

@@ -43,7 +43,7 @@ func TestAllPagesOfAnItem(t *testing.T) {
 	w.Press("publish")
 	scenes["pesel"] = withPreview(t, w, "")
 
-	w.Press("discard", "paste", "publish")
+	w.Press("discard", "paste", "first_line", "publish")
 	scenes["list"] = withPreview(t, w, "")
 
 	w.Press("edit")

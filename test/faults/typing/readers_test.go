@@ -37,7 +37,7 @@ var readers = map[string]func(text string){
 	"events": func(text string) { listtext.Programme{Zone: time.UTC, Today: today}.Read(text) },
 	"table":  func(text string) { listtext.ReadTable(text) },
 	"paste": func(text string) {
-		pastetext.SplitHeadline(text)
+		pastetext.CutFirstLine(pastetext.Unwrapped(text))
 		pastetext.SuggestKind(text)
 		pastetext.WithoutEmoji(text)
 		pastetext.Dates(text, time.Date(today.Year, today.Month, today.Day, 12, 0, 0, 0, time.UTC))

@@ -81,7 +81,6 @@ func (pb *itemPages) cancelPage() {
 	}
 	pb.endlessItemsNote(form)
 	pb.remarkField(form)
-	pb.postponementNote(form)
 
 	pb.FooterButton(pb.Back(pb.route.back), page.BackKey)
 	pb.PrimaryButton(pb.Button("mark", form.Label(), func() {

@@ -1,11 +1,9 @@
 package content
 
 import (
-	"cmp"
 	"slices"
 
 	"okienko/apps/admin/flow/cancelform"
-	"okienko/apps/admin/flow/pastetext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
@@ -40,39 +38,6 @@ func (pb *itemPages) remarkField(f *cancelform.Form) {
 	_, field.Error = pb.office.remarkOf(f)
 	if len(others) > 0 {
 		field.Hint = phrase.T("calloff.remark.others", "Units", pb.office.unitNames(others))
-	}
-}
-
-// postponementNote offers to change the event's date if the remark names a new date that comes
-// after the item has left the screens.
-func (pb *itemPages) postponementNote(f *cancelform.Form) {
-	ticked := f.Ticked(pb.office.announced)
-	if len(ticked) == 0 || len(pb.office.itemsForOneDay(f)) > 0 { // a weekly class goes on by itself
-		return
-	}
-
-	// lastShown is when the cancelled event leaves the screens: at the end of its day or of its
-	// period, whichever is later. An item without a date of its own stays until its schedule ends.
-	item := ticked[0].Item
-	e := item.Edition()
-	lastShown := e.Schedule.Until
-	if begins := cmp.Or(ticked[0].Row.From, e.Content.At); begins != 0 {
-		lastShown = max(pb.office.endOfDay(begins), ticked[0].Row.Until, e.Content.Until)
-	}
-
-	for _, d := range pastetext.Dates(f.Remark, pb.office.local(pb.office.now)) {
-		if d.Period == "" || d.End <= lastShown { // a mere deadline, such as that for refunds, has no period
-			continue
-		}
-
-		pb.UseRightColumn()
-		change := pb.Button("postpone", phrase.T("calloff.do.postpone"), func() {
-			pb.editor.edit(item)
-			pb.route.focus = "at"
-			pb.route.focusCount++
-		})
-		pb.Warning(phrase.T("calloff.remark.postponed", "Day", pb.office.momentInSentence(d.End, dayEnd)), change)
-		return
 	}
 }
 

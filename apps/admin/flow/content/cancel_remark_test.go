@@ -178,21 +178,3 @@ func TestApprovingOneRemarkNamesTheOtherThatWaits(t *testing.T) {
 	w.Press("approve_remark")
 	equal(t, "another waits", strings.Contains(w.Text(), "czeka jeszcze"), false)
 }
-
-func TestARemarkWithANewDayLeadsToTheDate(t *testing.T) {
-	for remark, want := range map[string]bool{
-		"Nowy termin: 9 stycznia, godz. 11.00.": true, "Przełożone na 12 grudnia.": true,
-		refunds: false, "Zwrot biletów do 12 grudnia.": false, "Spektakl 5 grudnia nie odbędzie się.": false,
-	} {
-		w := withPlay(t)
-		w.Pick("items", "Spektakl")
-		w.Press("call_off")
-		w.Type("remark", remark)
-		equal(t, remark, w.HasControl("postpone"), want)
-		if want {
-			w.Press("postpone")
-			equal(t, "the date to change", fieldValue(w, "at"), "5.12.2026 12:00")
-			equal(t, "the focus", w.Model.Page().Focus, "at")
-		}
-	}
-}

@@ -36,24 +36,10 @@ type checkState struct {
 	description string // as typed on the page that asks for a picture's description
 }
 
-// titleAndText returns the title and the text as screens show them, so without a hidden title.
-func (ed *editor) titleAndText() string {
-	title, text := ed.textFields()
-	if ed.buffer.Edition.Content.Untitled {
-		return ed.buffer.fieldText(text)
-	}
-	return ed.buffer.fieldText(title) + "\n" + ed.buffer.fieldText(text)
-}
-
-// namedDates returns the future dates that the title and the text name.
-func (ed *editor) namedDates() []pastetext.Date {
-	return pastetext.Dates(ed.titleAndText(), ed.office.local(ed.office.now))
-}
-
 // sentEdition returns the stored edition of the edited item that has passed these checks, or nil if
 // there is none. Saving a draft skips the checks.
-func (ed *editor) sentEdition() *signage.Edition {
-	item, isStored := ed.office.signage.Item(ed.buffer.Item)
+func (it editedItem) sentEdition() *signage.Edition {
+	item, isStored := it.office.signage.Item(it.buffer.Item)
 	if !isStored || item.Phase == signage.Draft && item.Live == nil {
 		return nil
 	}
@@ -62,8 +48,8 @@ func (ed *editor) sentEdition() *signage.Edition {
 
 // wasSentAsItIs reports whether the item has already passed these checks with the same texts and
 // times, and is not going to the web for the first time.
-func (ed *editor) wasSentAsItIs() bool {
-	was, is := ed.sentEdition(), &ed.buffer.Edition
+func (it editedItem) wasSentAsItIs() bool {
+	was, is := it.sentEdition(), &it.buffer.Edition
 	if was == nil {
 		return false
 	}
@@ -75,19 +61,19 @@ func (ed *editor) wasSentAsItIs() bool {
 }
 
 // pendingPrompts returns the prompts that have no answer yet, in the order in which they are asked.
-func (ed *editor) pendingPrompts() (all []textPrompt) {
+func (it editedItem) pendingPrompts() (all []textPrompt) {
 	// Cells and dates can change while the words stay, so these are always checked.
-	finders := []func() (textPrompt, bool){ed.webContactsPrompt, ed.movedEndPrompt, ed.gapPrompt, ed.doublingPrompt}
-	if !ed.wasSentAsItIs() {
+	finders := []func() (textPrompt, bool){it.webContactsPrompt, it.movedEndPrompt, it.gapPrompt, it.doublingPrompt}
+	if !it.wasSentAsItIs() {
 		finders = append(finders,
-			ed.mailBoilerplatePrompt, ed.wrongWeekdayPrompt, ed.closurePrompt, ed.warningStartPrompt,
-			ed.extendedEndPrompt, ed.programmeEndPrompt, ed.relativeDayPrompt,
+			it.mailBoilerplatePrompt, it.wrongWeekdayPrompt, it.closurePrompt, it.warningStartPrompt,
+			it.extendedEndPrompt, it.relativeDayPrompt,
 		)
 	}
 
 	for _, find := range finders {
 		q, isDue := find()
-		if isDue && !slices.Contains(ed.buffer.checks.dismissed, q.id) {
+		if isDue && !slices.Contains(it.buffer.checks.dismissed, q.id) {
 			all = append(all, q)
 		}
 	}
@@ -96,9 +82,9 @@ func (ed *editor) pendingPrompts() (all []textPrompt) {
 
 // duePrompt returns the ID of the prompt that stops publishing, or "". The prompt about "tomorrow"
 // waits until the item has an end, since the item may be shown only today.
-func (ed *editor) duePrompt() string {
-	for _, q := range ed.pendingPrompts() {
-		if q.id != relativeDayID || !ed.buffer.awaitsEnd() {
+func (it editedItem) duePrompt() string {
+	for _, q := range it.pendingPrompts() {
+		if q.id != relativeDayID || !it.buffer.awaitsEnd() {
 			return q.id
 		}
 	}
@@ -147,4 +133,26 @@ func (pb *editorPages) promptNote() {
 		keep := answer("_no", prompt.keepLabel, func() { checks.dismissed = append(slices.Clip(checks.dismissed), prompt.id) })
 		pb.Warning(prompt.text, fix, keep)
 	}
+}
+
+// answerButton returns a button that changes the edited item, and then goes on publishing it.
+func (pb *editorPages) answerButton(id string, label phrase.Text, change func()) screen.Item {
+	return pb.Button(id, label, func() {
+		change()
+		pb.editor.markChanged()
+		pb.saver.save(pb.editor.furthestPhase())
+	})
+}
+
+// mailBoilerplatePrompt asks before a greeting that was meant for the user, and its sender's
+// name, become public.
+func (it editedItem) mailBoilerplatePrompt() (textPrompt, bool) {
+	notice, hasBoilerplate := pastetext.WithoutMailBoilerplate(it.shownText())
+	return textPrompt{
+		id:        "mail_frame",
+		text:      phrase.T("wordcheck.mail_frame"),
+		fixLabel:  phrase.T("pasted.no_frame"),
+		fix:       func() { it.writeText(notice) },
+		keepLabel: phrase.T("wordcheck.relative.keep"),
+	}, hasBoilerplate
 }

@@ -28,22 +28,22 @@ const (
 var unitNoun = regexp.MustCompile(`(?i)biblioteka|ośrodek|centrum|muzeum|pływalnia|library|centre|museum|бібліотека|центр|музей`)
 
 // saysClosed reports whether the text says that the edited item's unit, or the office, is closed.
-func (ed *editor) saysClosed() bool {
+func (it editedItem) saysClosed() bool {
 	subject := theOffice
-	if unit, isUnit := ed.office.plan.Unit(ed.buffer.Unit); isUnit && ed.buffer.Unit != "" {
-		name := unit.Name.In(string(ed.mainVariant()))
+	if unit, isUnit := it.office.plan.Unit(it.buffer.Unit); isUnit && it.buffer.Unit != "" {
+		name := unit.Name.In(string(it.mainVariant()))
 		subject = strings.Join(append(unitNoun.FindAllString(name, -1), regexp.QuoteMeta(name)), "|")
 	}
 
 	says, err := regexp.Compile(`(?im)(?:^|\PL)(?:` + subject + `)` + isClosedWords)
-	return err == nil && says.MatchString(ed.titleAndText())
+	return err == nil && says.MatchString(it.titleAndText())
 }
 
 // closurePrompt offers to mark a notice as a closure if its text announces one for a single period
 // in which the calendar is open.
-func (ed *editor) closurePrompt() (textPrompt, bool) {
-	c := &ed.buffer.Edition.Content
-	if c.Closes || !ed.offersClosure() || !closedWord.MatchString(ed.titleAndText()) || !ed.saysClosed() {
+func (it editedItem) closurePrompt() (textPrompt, bool) {
+	c := &it.buffer.Edition.Content
+	if c.Closes || !it.offersClosure() || !closedWord.MatchString(it.titleAndText()) || !it.saysClosed() {
 		return textPrompt{}, false
 	}
 
@@ -51,27 +51,27 @@ func (ed *editor) closurePrompt() (textPrompt, bool) {
 	// period if the user agrees, and does nothing for a notice that has a date already.
 	event := *c
 	takeDate := func() {}
-	if !ed.buffer.hasDate() {
-		date, isSole := solePeriod(ed.namedDates())
+	if !it.buffer.hasDate() {
+		date, isSole := solePeriod(it.namedDates())
 		if !isSole {
 			return textPrompt{}, false
 		}
-		event = ed.eventOf(date)
-		takeDate = func() { ed.setDate(date) }
+		event = it.eventOf(date)
+		takeDate = func() { it.setDate(date) }
 	}
 
-	if !isOnePeriod(&event) || !ed.office.isOpenAt(ed.buffer.Unit, &event) {
+	if !isOnePeriod(&event) || !it.office.isOpenAt(it.buffer.Unit, &event) {
 		return textPrompt{}, false
 	}
 
 	return textPrompt{
 		id:        "closed",
-		text:      phrase.T("wordcheck.closed.question", "Unit", ed.office.unitName(ed.buffer.Unit), "When", ed.office.typedPeriod(event)),
+		text:      phrase.T("wordcheck.closed.question", "Unit", it.office.unitName(it.buffer.Unit), "When", it.office.typedPeriod(event)),
 		fixLabel:  phrase.T("wordcheck.closed.yes"),
 		keepLabel: phrase.T("wordcheck.closed.no"),
 		fix: func() {
 			takeDate()
-			ed.setCloses(true)
+			it.setCloses(true)
 		},
 	}, true
 }

@@ -19,12 +19,12 @@ import (
 // field is formatted as it would be typed, and read like any other text.
 
 // earlierEdition returns the edition that the edited item corrects or was copied from, or nil.
-func (ed *editor) earlierEdition() *signage.Edition {
-	if item, isStored := ed.office.signage.Item(ed.buffer.Item); isStored {
+func (it editedItem) earlierEdition() *signage.Edition {
+	if item, isStored := it.office.signage.Item(it.buffer.Item); isStored {
 		return cmp.Or(item.Live, item.Draft)
 	}
-	if ed.buffer.CopyOf != nil {
-		return &signage.Edition{Content: *ed.buffer.CopyOf}
+	if it.buffer.CopyOf != nil {
+		return &signage.Edition{Content: *it.buffer.CopyOf}
 	}
 	return nil
 }
@@ -36,12 +36,12 @@ type rewording struct{ was, is string }
 
 // rewordings pairs the title and the text with the earlier edition's. A new item is compared with
 // the text that was pasted into it.
-func (ed *editor) rewordings() []rewording {
-	c, main := &ed.buffer.Edition.Content, ed.mainVariant()
-	earlier := ed.earlierEdition()
+func (it editedItem) rewordings() []rewording {
+	c, main := &it.buffer.Edition.Content, it.mainVariant()
+	earlier := it.earlierEdition()
 	switch {
-	case earlier == nil && ed.buffer.pasted != nil:
-		return []rewording{{ed.buffer.pasted.pasted, ed.titleAndText()}}
+	case earlier == nil && it.buffer.pasted != nil:
+		return []rewording{{it.buffer.pasted.text, it.titleAndText()}}
 	case earlier == nil:
 		return nil
 	}
@@ -68,30 +68,30 @@ func (ov *officeView) typedDate(e *signage.Edition) string {
 // while the date field still has the old value. The result's newDate is the date with the same
 // replacements. For example, the text went from "at 17:00" to "at 18:00", and the event still
 // begins at 17:00.
-func (ed *editor) wordsAheadOfDate() (words dateMismatch, found bool) {
-	e := &ed.buffer.Edition
-	typed := ed.office.typedDate(e)
-	current := ed.office.namedTimes(typed)
+func (it editedItem) wordsAheadOfDate() (words dateMismatch, found bool) {
+	e := &it.buffer.Edition
+	typed := it.office.typedDate(e)
+	current := it.office.namedTimes(typed)
 
 	// repeated has the times that the old text may have repeated, and current the times that the
 	// date field has now. They differ if the date field has changed too, as when the user corrects
 	// the hour a second time. The earlier edition's times are used only if they have days and hours
 	// in the same positions, so that one index serves both lists.
 	repeated := current
-	if earlier := ed.earlierEdition(); earlier != nil {
-		if times := ed.office.namedTimes(ed.office.typedDate(earlier)); slices.EqualFunc(times, current, isSameKind) {
+	if earlier := it.earlierEdition(); earlier != nil {
+		if times := it.office.namedTimes(it.office.typedDate(earlier)); slices.EqualFunc(times, current, isSameKind) {
 			repeated = times
 		}
 	}
 
 	corrected := slices.Clone(current)
-	for _, text := range ed.rewordings() {
+	for _, text := range it.rewordings() {
 		if text.was == text.is {
 			continue
 		}
 
-		named := ed.office.namedTimes(text.is)
-		for _, r := range replacements(ed.office.namedTimes(text.was), named) {
+		named := it.office.namedTimes(text.is)
+		for _, r := range replacements(it.office.namedTimes(text.was), named) {
 			// In an item without an event, the date is only its last day on the screens. The text
 			// may name that day with or without "until", so that word is ignored.
 			r.old.isUntil = r.old.isUntil && hasEvent(&e.Content)
@@ -124,16 +124,16 @@ func withValues(text string, times []namedTime) string {
 }
 
 // oldHourIn finds text in a field that still names the event's earlier hour.
-func (ed *editor) oldHourIn(f variantField) (dateMismatch, bool) {
-	earlier, text := ed.earlierEdition(), *f.value
+func (it editedItem) oldHourIn(f variantField) (dateMismatch, bool) {
+	earlier, text := it.earlierEdition(), *f.value
 	if earlier == nil || text == "" {
 		return dateMismatch{}, false
 	}
 
-	before := ed.office.namedTimes(ed.office.typedPeriod(earlier.Content))
-	after := ed.office.namedTimes(ed.office.typedPeriod(ed.buffer.Edition.Content))
+	before := it.office.namedTimes(it.office.typedPeriod(earlier.Content))
+	after := it.office.namedTimes(it.office.typedPeriod(it.buffer.Edition.Content))
 	for _, r := range replacements(before, after) {
-		named := ed.office.namedTimes(text)
+		named := it.office.namedTimes(text)
 
 		// The field must name the old hour in the role that it had in the old date, as a beginning
 		// or an end. A field that also names the new hour is taken to announce the change.
@@ -148,7 +148,7 @@ func (ed *editor) oldHourIn(f variantField) (dateMismatch, bool) {
 		if strings.Contains(at.In(text), ".") {
 			hour = strings.Replace(hour, ":", ".", 1)
 		}
-		return ed.mismatchAt(f, at, hour), true
+		return it.mismatchAt(f, at, hour), true
 	}
 	return dateMismatch{}, false
 }
@@ -191,5 +191,8 @@ func (pb *editorPages) eventAsInWords(period string) screen.Item {
 // endAsInWords returns the button that makes lastDay the item's last day on the screens.
 func (pb *editorPages) endAsInWords(lastDay string) screen.Item {
 	end, _ := pb.office.readMoment(lastDay, dayEnd)
-	return pb.Button(asInWordsID, phrase.T("showtime.change_to", "When", lastDay), func() { pb.editor.chooseEnd(end, false) })
+	return pb.Button(asInWordsID, phrase.T("showtime.change_to", "When", lastDay), func() {
+		pb.editor.buffer.chooseEnd(end)
+		pb.editor.markChanged()
+	})
 }

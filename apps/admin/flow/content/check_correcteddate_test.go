@@ -89,7 +89,7 @@ func TestACorrectedDeadlineOffersTheSameLastDay(t *testing.T) {
 }
 
 func TestAPastedHourThatIsCorrectedOffersTheSameDate(t *testing.T) {
-	w := pasting(t, signage.Notice, "title", "Zebranie wiejskie\nZapraszamy 5 grudnia o godz. 17:00 do świetlicy.")
+	w := pastingHeaded(t, signage.Notice, "title", "Zebranie wiejskie\nZapraszamy 5 grudnia o godz. 17:00 do świetlicy.")
 	w.Type("at", "5.12 17:00")
 	equal(t, "noted before the correction", w.HasControl("date_as_words"), false)
 	w.Type("text", "Zapraszamy 5 grudnia o godz. 18:00 do świetlicy.")

@@ -23,8 +23,8 @@ import (
 // is true. In the result, Last is the end of the last day that they name, and Candidates are the
 // dates to offer as the item's end. UnclearWords holds words that name no certain day, and
 // IsOpenEnded is set if those words may mean any later time.
-func (ed *editor) timesOfWords() pastetext.Times {
-	c, now := &ed.buffer.Edition.Content, ed.office.local(ed.office.now)
+func (it editedItem) timesOfWords() pastetext.Times {
+	c, now := &it.buffer.Edition.Content, it.office.local(it.office.now)
 	var table pastetext.Times
 	if c.Source == "" { // a source brings new rows
 		table = pastetext.TimesOfTable(c.Data.Table, now)
@@ -34,7 +34,7 @@ func (ed *editor) timesOfWords() pastetext.Times {
 		rowsEnd = max(rowsEnd, e.ListedUntil())
 	}
 
-	words := pastetext.ReadTimesOfList(ed.titleAndText()+"\n"+c.Footnote.Own(c.Main()), rowsEnd, now)
+	words := pastetext.ReadTimesOfList(it.titleAndText()+"\n"+c.Footnote.Own(c.Main()), rowsEnd, now)
 
 	// The table decides the last day, unless the text names a later one.
 	if table.Last >= words.Last && table.Last != 0 {
@@ -52,24 +52,24 @@ func (ed *editor) timesOfWords() pastetext.Times {
 
 // wordsBeyond returns the part of the text that may still be true after the day of end, or "". Text
 // that has already been published or was copied is not questioned again.
-func (ed *editor) wordsBeyond(end queue.Moment) string {
-	times := ed.timesOfWords()
+func (it editedItem) wordsBeyond(end queue.Moment) string {
+	times := it.timesOfWords()
 	var words string
 	switch {
-	case times.Last > ed.office.endOfDay(end-1):
+	case times.Last > it.office.endOfDay(end-1):
 		words = times.LastDayText
 	case times.IsOpenEnded:
 		words = times.UnclearWords
 	}
 
-	earlier := ed.earlierEdition()
+	earlier := it.earlierEdition()
 	if earlier == nil {
 		return words
 	}
 	hadWords := slices.ContainsFunc(textsOf(&earlier.Content), func(text *signage.Text) bool {
 		return strings.Contains(text.Own(earlier.Content.Main()), words)
 	})
-	if hadWords && (ed.buffer.CopyOf != nil || ed.sentEdition() != nil) {
+	if hadWords && (it.buffer.CopyOf != nil || it.sentEdition() != nil) {
 		return ""
 	}
 	return words
@@ -78,75 +78,30 @@ func (ed *editor) wordsBeyond(end queue.Moment) string {
 // outlivesEvent reports whether the text may stay true after the end that follows from the event,
 // so that the user has to choose an end. If the user has typed a period of several days, only a
 // later date in the text counts, and vague words do not.
-func (ed *editor) outlivesEvent(end queue.Moment) bool {
-	c := &ed.buffer.Edition.Content
-	if end <= ed.office.now || !hasEvent(c) || !needsEnd(&ed.buffer.Edition) || ed.wordsBeyond(end) == "" {
+func (it editedItem) outlivesEvent(end queue.Moment) bool {
+	c := &it.buffer.Edition.Content
+	if end <= it.office.now || !hasEvent(c) || !needsEnd(&it.buffer.Edition) || it.wordsBeyond(end) == "" {
 		return false
 	}
-	if _, isCorrected := ed.wordsAheadOfDate(); isCorrected { // laggingDateNote asks about that
+	if _, isCorrected := it.wordsAheadOfDate(); isCorrected { // laggingDateNote asks about that
 		return false
 	}
 
-	times := ed.timesOfWords()
+	times := it.timesOfWords()
 
 	// A text such as "Zapraszamy od 30 grudnia" (we reopen on 30 December) only restates the
 	// closure's end: its last date is a beginning.
 	if c.Closes && times.Start != "" && times.Start == times.LastDayText {
 		return false
 	}
-	return periodtext.PartsOf(*c, ed.office.zone).IsOneDay() || times.Last > ed.office.endOfDay(end-1)
-}
-
-// programmeEndPrompt asks before a programme is published whose text goes on after its last row.
-// The rules end a programme with that row, so only a notice can stay longer.
-func (ed *editor) programmeEndPrompt() (textPrompt, bool) {
-	c := &ed.buffer.Edition.Content
-	if c.Kind != signage.Events || c.Source != "" || ed.buffer.Edition.Schedule.Until != 0 {
-		return textPrompt{}, false
-	}
-	end := editionEnd(ed.buffer.item(), &ed.buffer.Edition)
-	if end <= ed.office.now {
-		return textPrompt{}, false
-	}
-
-	// A month in the title, such as "Zajęcia przez cały grudzień", only heads the rows.
-	title, text := ed.textFields()
-	words := ed.wordsBeyond(end)
-	isMonthInTitle := strings.Contains(ed.buffer.fieldText(title), words) && !strings.ContainsAny(words, "0123456789")
-	if words == "" || isMonthInTitle {
-		return textPrompt{}, false
-	}
-
-	lastDay := ed.office.momentInSentence(ed.office.endOfDay(end-1), dayEnd)
-	return textPrompt{
-		id:        "programme_end",
-		text:      phrase.T("wordcheck.programme.question", "Day", lastDay, "Words", words),
-		fixLabel:  phrase.T("wordcheck.programme.as_notice"),
-		fix:       func() { ed.makeNoticeOfProgramme(text) },
-		keepLabel: phrase.T("wordcheck.programme.keep"),
-	}, true
-}
-
-// makeNoticeOfProgramme turns a programme into a notice, with the rows at the top of its text.
-func (ed *editor) makeNoticeOfProgramme(text textField) {
-	words := ed.listBox().text() + "\n" + ed.buffer.fieldText(text)
-	if p := ed.buffer.pasted; p != nil && ed.formText() == p.result { // the pasted lines are still in their order
-		words = strings.TrimPrefix(p.pasted, p.result.title)
-	}
-
-	ed.listBox().set("")
-	delete(ed.buffer.Typed, eventLines)
-	ed.buffer.Lines, ed.buffer.pasted = nil, nil
-	ed.setKind(signage.Notice)
-	_, text = ed.textFields() // a notice takes a longer text
-	ed.buffer.write(text, strings.TrimSpace(words))
+	return periodtext.PartsOf(*c, it.office.zone).IsOneDay() || times.Last > it.office.endOfDay(end-1)
 }
 
 // extendedEndPrompt asks whether the announced period lasts longer, if the user has postponed only
 // the item's end, which used to equal the period's end. Otherwise the slide would go on naming the
 // old last day.
-func (ed *editor) extendedEndPrompt() (textPrompt, bool) {
-	was, e := ed.sentEdition(), &ed.buffer.Edition
+func (it editedItem) extendedEndPrompt() (textPrompt, bool) {
+	was, e := it.sentEdition(), &it.buffer.Edition
 	c := e.Content
 
 	// The question applies only if the event's end is unchanged, and the stored edition ended with
@@ -155,16 +110,16 @@ func (ed *editor) extendedEndPrompt() (textPrompt, bool) {
 		return textPrompt{}, false
 	}
 
-	parts := periodtext.PartsOf(c, ed.office.zone)
-	isPutOff := e.Schedule.Until > ed.office.endOfDay(c.Until-1)
+	parts := periodtext.PartsOf(c, it.office.zone)
+	isPutOff := e.Schedule.Until > it.office.endOfDay(c.Until-1)
 	if !isPutOff || parts.IsOneDay() && c.Kind != signage.Outage {
 		return textPrompt{}, false
 	}
 
 	q := textPrompt{
 		id:        "extended",
-		text:      phrase.T("wordcheck.extended.question", "When", ed.office.typedPeriod(c), "Day", ed.office.momentInSentence(e.Schedule.Until, dayEnd)),
-		manualFix: dateMismatch{variant: ed.mainVariant(), field: "at"},
+		text:      phrase.T("wordcheck.extended.question", "When", it.office.typedPeriod(c), "Day", it.office.momentInSentence(e.Schedule.Until, dayEnd)),
+		manualFix: dateMismatch{variant: it.mainVariant(), field: "at"},
 		keepLabel: phrase.T("wordcheck.extended.no"),
 	}
 
@@ -172,10 +127,10 @@ func (ed *editor) extendedEndPrompt() (textPrompt, bool) {
 	// other details (Timing) must be corrected by hand, since new hours cannot be guessed.
 	if parts.Ends == "" && c.Timing == (signage.Timing{}) {
 		c.Until = e.Schedule.Until
-		q.fixLabel = phrase.T("showtime.change_to", "When", ed.office.typedPeriod(c))
+		q.fixLabel = phrase.T("showtime.change_to", "When", it.office.typedPeriod(c))
 		q.fix = func() {
-			ed.setEvent(c)
-			delete(ed.buffer.Typed, "at")
+			it.setEvent(c)
+			delete(it.buffer.Typed, "at")
 		}
 	}
 	return q, true

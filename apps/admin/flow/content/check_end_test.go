@@ -18,7 +18,7 @@ func TestTheFirstAnswerGivesAPastedNoticeItsDateAndEnd(t *testing.T) {
 		"Prace na sieci\nW nocy z 3 na 4 grudnia, od godz. 22.00 do 6.00, spadnie ciśnienie.": {at(12, 3, 22), at(12, 4, 6), at(12, 4, 6)},
 		"Nowy termin\nSesja zaplanowana na 18 grudnia odbędzie się 4 grudnia o godz. 18.00.":  {at(12, 4, 18), 0, at(12, 5, 0)},
 	} {
-		w := pasting(t, signage.Notice, "title", text)
+		w := pastingHeaded(t, signage.Notice, "title", text)
 		w.Press("publish", "end_date0")
 		e := w.State.Signage.Items[0].Live
 		equal(t, text, [3]queue.Moment{e.Content.At, e.Content.Until, e.Schedule.Until}, want)
@@ -43,7 +43,7 @@ func TestAnAnswerAboutTheEndDatesOnlyANoticeThatIsAboutThatDay(t *testing.T) {
 		"Zebranie\nZgodnie z uchwałą z 12 marca zapraszamy 5 grudnia o godz. 17:00.": at(12, 5, 17),
 	} {
 		t.Run(text, func(t *testing.T) {
-			w := pasting(t, signage.Notice, "title", text)
+			w := pastingHeaded(t, signage.Notice, "title", text)
 			w.Press("publish", "end_date0")
 			e := w.State.Signage.Items[0].Live
 			equal(t, "event and end", []queue.Moment{e.Content.At, e.Schedule.Until}, []queue.Moment{want, at(12, 6, 0)})
@@ -59,7 +59,7 @@ func TestInDoubtTheFormOffersNoEarlierEnd(t *testing.T) {
 		{"24 listopada od godz. 9.00 zamykamy basen. Naprawa zajmie dwa dni.", []string{"end_week", "end_month"}},
 		{"Otwarcie 24 listopada. Lodowisko będzie czynne do wiosny.", nil},
 	} {
-		w := pasting(t, signage.Notice, "title", "Basen\n"+c.text)
+		w := pastingHeaded(t, signage.Notice, "title", "Basen\n"+c.text)
 		w.Press("publish")
 		equal(t, c.text, endOffers(w), c.want)
 
@@ -86,7 +86,7 @@ func TestATypedEventEndsNothingBeforeALaterDateOfTheText(t *testing.T) {
 }
 
 func TestAnEarlierEndThatSheChoseSurvivesACorrection(t *testing.T) {
-	w := pasting(t, signage.Notice, "title", "Koncert\nGramy 4 grudnia. Zdjęcia odbierzesz do 20 grudnia.")
+	w := pastingHeaded(t, signage.Notice, "title", "Koncert\nGramy 4 grudnia. Zdjęcia odbierzesz do 20 grudnia.")
 	w.Press("publish", "end_date1", "edit")
 	w.Type("place", "Sala")
 	w.Press("publish")
@@ -94,24 +94,10 @@ func TestAnEarlierEndThatSheChoseSurvivesACorrection(t *testing.T) {
 	equal(t, "place and end", []any{e.Content.Place, e.Schedule.Until}, []any{"Sala", at(12, 5, 0)})
 }
 
-func TestAProgrammeAsksAboutALaterDateInItsText(t *testing.T) {
-	const rest = "2.12 godz. 17.00 Warsztaty\n5.12 godz. 16.00 Mikołajki\nNa bal zapisujemy do 28 grudnia."
-	w := pasting(t, signage.Notice, "title", "Grudzień w GOK\n"+rest)
+func TestAProgrammeIsPublishedWithoutAQuestionAboutItsEnd(t *testing.T) {
+	w := pastingHeaded(t, signage.Notice, "title", "Wyłączenia prądu 2–6.12\n2.12 godz. 8.00 Łazy\n5.12 godz. 9.00 Wola")
 	w.Press("publish")
-	w.WantText("„do 28 grudnia”")
-	w.Press("programme_end_yes", "end_date0")
-	e := w.Item("Grudzień w GOK").Live
-	equal(t, "kind, text and end", []any{e.Content.Kind, e.Content.Text.PL, e.Schedule.Until}, []any{signage.Notice, rest, at(12, 29, 0)})
-
-	w = pasting(t, signage.Notice, "title", "Grudzień w GOK\n"+rest)
-	w.Press("publish", "programme_end_no")
-	equal(t, "the kind that she has kept", w.Item("Grudzień w GOK").Live.Content.Kind, signage.Events)
-
-	for _, title := range []string{"Zajęcia w grudniu", "Bawimy się przez cały grudzień"} {
-		w = pasting(t, signage.Notice, "title", title+"\n"+pastedProgramme+"\nZapisy do 1 grudnia.")
-		w.Press("publish")
-		equal(t, title, w.Item(title).Live.Content.Kind, signage.Events)
-	}
+	equal(t, "the kind", w.Item("Wyłączenia prądu 2–6.12").Live.Content.Kind, signage.Events)
 }
 
 func TestAnEndThatLeavesItsPeriodBehindIsQuestioned(t *testing.T) {
@@ -127,7 +113,7 @@ func TestAnEndThatLeavesItsPeriodBehindIsQuestioned(t *testing.T) {
 }
 
 func TestAnOrdinaryPasteHasNoNoteAndOneQuestion(t *testing.T) {
-	w := pasting(t, signage.Notice, "title", "Zebranie wiejskie\nZapraszamy 5 grudnia o godz. 17:00 do świetlicy.")
+	w := pastingHeaded(t, signage.Notice, "title", "Zebranie wiejskie\nZapraszamy 5 grudnia o godz. 17:00 do świetlicy.")
 	equal(t, "a note, and the way back", []bool{hasBlock(w, "pasted"), w.HasControl("as_pasted")}, []bool{false, true})
 	w.Press("publish", "end_date0")
 	equal(t, "the event", w.Item("Zebranie wiejskie").Live.Content.At, at(12, 5, 17))
@@ -150,13 +136,16 @@ func TestTheFirstAnswersNeverEndAnItemBeforeItsWords(t *testing.T) {
 		}
 
 		text := strings.Join(lines, "\n")
-		w := pasting(t, signage.Notice, "title", text)
-		for _, id := range []string{"pasted_look", "publish", "programme_end_yes", "end_date0", "end_day", "end_week", "end_month", "end_none"} {
+		w := pastingHeaded(t, signage.Notice, "title", text)
+		for _, id := range []string{"pasted_look", "publish", "end_date0", "end_day", "end_week", "end_month", "end_none"} {
 			if w.HasControl(id) && len(w.State.Signage.Items) == 0 {
 				w.Press(id)
 			}
 		}
 		item := w.State.Signage.Items[0]
+		if item.Live.Content.Kind == signage.Events { // a programme ends with its last row
+			continue
+		}
 		if end := item.End(item.Live); end != 0 && end <= at(12, last, 0) {
 			t.Errorf("%q: got the end %v, want none before %d December", text, end.Time(), last)
 		}

@@ -56,23 +56,23 @@ func (ov *officeView) keyDays(e *signage.Edition) (days [3]calendar.Date) {
 // dayMoves compares the edited item's days with the edition that it corrects or was copied from. A
 // day has not moved if it is still one of the item's days, or if its field is only empty for the
 // moment.
-func (ed *editor) dayMoves() (all []dayMove) {
-	w := &ed.buffer
-	item, isStored := ed.office.signage.Item(w.Item)
-	was := ed.earlierEdition()
+func (it editedItem) dayMoves() (all []dayMove) {
+	w := it.buffer
+	item, isStored := it.office.signage.Item(w.Item)
+	was := it.earlierEdition()
 	if was == nil {
 		return nil
 	}
 
-	before, after := ed.office.keyDays(was), ed.office.keyDays(&w.Edition)
-	isEndless := w.Endless || w.Edition.ForEver
+	before, after := it.office.keyDays(was), it.office.keyDays(&w.Edition)
+	isEndless := w.Edition.ForEver
 	for i, old := range before {
 		isLeft := !old.IsZero() && !slices.Contains(after[:], old)
 
 		// A day that is gone has moved if its field has another day now, or if the user has chosen
 		// that the item has no end.
 		if isLeft && (!after[i].IsZero() || isEndless) {
-			wasNear := isStored && ed.office.dateOf(item.Changed).DaysUntil(old) <= daysInWeek
+			wasNear := isStored && it.office.dateOf(item.Changed).DaysUntil(old) <= daysInWeek
 			all = append(all, dayMove{old, after[i], wasNear})
 		}
 	}
@@ -100,12 +100,12 @@ func (m dayMove) findIn(text string) (timescan.Span, bool) {
 
 // oldDayWords returns the titles and texts, in any variant, that still name an old day or hour.
 // They are sorted by variant.
-func (ed *editor) oldDayWords() (all []dateMismatch) {
-	moves := ed.dayMoves()
-	for _, f := range ed.shownFields() {
-		words, found := ed.oldDayIn(f, moves)
+func (it editedItem) oldDayWords() (all []dateMismatch) {
+	moves := it.dayMoves()
+	for _, f := range it.shownFields() {
+		words, found := it.oldDayIn(f, moves)
 		if !found {
-			words, found = ed.oldHourIn(f)
+			words, found = it.oldHourIn(f)
 		}
 
 		// An item with one warning has that warning's title as its own, so the same mismatch can be
@@ -115,7 +115,7 @@ func (ed *editor) oldDayWords() (all []dateMismatch) {
 		}
 	}
 
-	variants := ed.variants()
+	variants := it.variants()
 	slices.SortStableFunc(all, func(a, b dateMismatch) int {
 		return slices.Index(variants, a.variant) - slices.Index(variants, b.variant)
 	})
@@ -123,21 +123,21 @@ func (ed *editor) oldDayWords() (all []dateMismatch) {
 }
 
 // oldDayIn returns the first mention of a moved day in a field.
-func (ed *editor) oldDayIn(f variantField, moves []dayMove) (dateMismatch, bool) {
+func (it editedItem) oldDayIn(f variantField, moves []dayMove) (dateMismatch, bool) {
 	for _, m := range moves {
 		if at, found := m.findIn(*f.value); found {
-			return ed.mismatchAt(f, at, ed.office.newDayFor(*f.value, m, ed.languageOf(f.variant))), true
+			return it.mismatchAt(f, at, it.office.newDayFor(*f.value, m, it.languageOf(f.variant))), true
 		}
 	}
 	return dateMismatch{}, false
 }
 
 // mismatchAt quotes a span of a field, and proposes to replace it with instead if the result fits.
-func (ed *editor) mismatchAt(f variantField, at timescan.Span, instead string) dateMismatch {
+func (it editedItem) mismatchAt(f variantField, at timescan.Span, instead string) dateMismatch {
 	text := *f.value
 	words := dateMismatch{variant: f.variant, field: f.name, quote: excerpt(text, at)}
 	rewritten := text[:at.From] + instead + text[at.To:]
-	if instead != "" && ed.canRewrite(f, rewritten) {
+	if instead != "" && it.canRewrite(f, rewritten) {
 		words.newDay, words.was, words.rewritten = instead, text, rewritten
 	}
 	return words
@@ -180,17 +180,17 @@ func (ed *editor) writeNewDay(v signage.Variant) {
 }
 
 // dateMismatches returns the texts that lag behind the item's date, and any that is ahead of it.
-func (ed *editor) dateMismatches() []dateMismatch {
-	all := ed.oldDayWords()
-	if ahead, found := ed.wordsAheadOfDate(); found {
+func (it editedItem) dateMismatches() []dateMismatch {
+	all := it.oldDayWords()
+	if ahead, found := it.wordsAheadOfDate(); found {
 		all = append(all, ahead)
 	}
 	return all
 }
 
 // hasUnseenMismatch reports whether there is a mismatch at which publishing has not stopped yet.
-func (ed *editor) hasUnseenMismatch() bool {
-	return slices.ContainsFunc(ed.dateMismatches(), func(w dateMismatch) bool { return !slices.Contains(ed.buffer.checks.seenMismatches, w) })
+func (it editedItem) hasUnseenMismatch() bool {
+	return slices.ContainsFunc(it.dateMismatches(), func(w dateMismatch) bool { return !slices.Contains(it.buffer.checks.seenMismatches, w) })
 }
 
 // stopAtMismatch stops publishing once. The text may be right, so a second try goes through.

@@ -86,12 +86,12 @@ type variantField struct {
 }
 
 // shownFields returns the titles and texts that screens show, in all variants.
-func (ed *editor) shownFields() (all []variantField) {
-	c := &ed.buffer.Edition.Content
+func (it editedItem) shownFields() (all []variantField) {
+	c := &it.buffer.Edition.Content
 	add := func(name string, text *signage.Text, maxLength int) {
-		for _, v := range ed.variants() {
+		for _, v := range it.variants() {
 			id := name
-			if v != ed.mainVariant() {
+			if v != it.mainVariant() {
 				id += ":" + string(v)
 			}
 			all = append(all, variantField{textField{id, text.At(v), maxLength}, v, name})
@@ -101,8 +101,8 @@ func (ed *editor) shownFields() (all []variantField) {
 	if !c.Untitled {
 		add("title", &c.Title, signage.MaxTitle)
 	}
-	add("text", &c.Text, ed.maxOwnText())
-	if w := ed.buffer.openWarning(); w != nil {
+	add("text", &c.Text, it.maxOwnText())
+	if w := it.buffer.openWarning(); w != nil {
 		add("title", &w.Title, signage.MaxTitle)
 		add("text", &w.Text, signage.MaxText)
 	}
@@ -110,22 +110,22 @@ func (ed *editor) shownFields() (all []variantField) {
 }
 
 // languageOf returns the language of a variant. Easy-to-read text is in the item's own language.
-func (ed *editor) languageOf(v signage.Variant) string {
+func (it editedItem) languageOf(v signage.Variant) string {
 	if v == signage.Easy {
-		return string(ed.mainVariant())
+		return string(it.mainVariant())
 	}
 	return string(v)
 }
 
 // canRewrite reports whether a field can take a text, without losing what was typed into it.
-func (ed *editor) canRewrite(f variantField, text string) bool {
-	return ed.buffer.Typed[f.id].Error.Empty() && utf8.RuneCountInString(text) <= f.maxLength
+func (it editedItem) canRewrite(f variantField, text string) bool {
+	return it.buffer.Typed[f.id].Error.Empty() && utf8.RuneCountInString(text) <= f.maxLength
 }
 
 // wasWrittenEarlier reports whether a text was stored before today, when "tomorrow" was another day.
-func (ed *editor) wasWrittenEarlier(f variantField, word string) bool {
-	item, isStored := ed.office.signage.Item(ed.buffer.Item)
-	if !isStored || ed.office.dateOf(item.Changed) == ed.office.dateOf(ed.office.now) {
+func (it editedItem) wasWrittenEarlier(f variantField, word string) bool {
+	item, isStored := it.office.signage.Item(it.buffer.Item)
+	if !isStored || it.office.dateOf(item.Changed) == it.office.dateOf(it.office.now) {
 		return false
 	}
 	return slices.ContainsFunc(textsOf(&item.Edition().Content), func(text *signage.Text) bool { return strings.Contains(text.Own(f.variant), word) })
@@ -133,24 +133,24 @@ func (ed *editor) wasWrittenEarlier(f variantField, word string) bool {
 
 // relativeDayPrompt offers the day in place of "tomorrow", if the edited item is shown on another
 // day than today.
-func (ed *editor) relativeDayPrompt() (textPrompt, bool) {
-	e := &ed.buffer.Edition
+func (it editedItem) relativeDayPrompt() (textPrompt, bool) {
+	e := &it.buffer.Edition
 
 	// The item is shown from first until end. An end of zero means that it has none.
-	first := max(ed.office.now, e.Schedule.From)
+	first := max(it.office.now, e.Schedule.From)
 	end := e.Schedule.Until
-	if w := ed.buffer.openWarning(); w != nil && end == 0 {
+	if w := it.buffer.openWarning(); w != nil && end == 0 {
 		end = w.Until
 	}
 
-	isOneDay := end != 0 && end <= ed.office.endOfDay(first)
-	beginsToday := ed.office.dateOf(first) == ed.office.dateOf(ed.office.now)
+	isOneDay := end != 0 && end <= it.office.endOfDay(first)
+	beginsToday := it.office.dateOf(first) == it.office.dateOf(it.office.now)
 	if isOneDay && beginsToday {
 		return textPrompt{}, false
 	}
 
 	const morningEnds = 9 * 60 // 9:00, in minutes
-	endsByMorning := end != 0 && end <= ed.office.momentOn(ed.office.dateOf(first).AddDays(1), morningEnds)
+	endsByMorning := end != 0 && end <= it.office.momentOn(it.office.dateOf(first).AddDays(1), morningEnds)
 
 	q := textPrompt{id: relativeDayID, keepLabel: phrase.T("wordcheck.relative.keep")}
 
@@ -159,7 +159,7 @@ func (ed *editor) relativeDayPrompt() (textPrompt, bool) {
 	// may have counted from that day, so nothing is known.
 	isKnown := beginsToday
 	var rewrites []func()
-	for _, f := range ed.shownFields() {
+	for _, f := range it.shownFields() {
 		text := *f.value
 		rewritten := "" // replaces text[:done]
 		done := 0
@@ -172,21 +172,21 @@ func (ed *editor) relativeDayPrompt() (textPrompt, bool) {
 			}
 
 			word := r.In(text)
-			day := ed.office.dayInPlaceOf(text, r, ed.languageOf(f.variant))
+			day := it.office.dayInPlaceOf(text, r, it.languageOf(f.variant))
 			if q.text.Empty() {
 				q.text = phrase.T("wordcheck.relative.question", "Word", word)
 				q.fixLabel = phrase.T("wordcheck.write", "Day", day)
 				q.manualFix = dateMismatch{variant: f.variant, field: f.name}
 			}
-			isKnown = isKnown && day != "" && !ed.wasWrittenEarlier(f, word)
+			isKnown = isKnown && day != "" && !it.wasWrittenEarlier(f, word)
 			rewritten += text[done:r.From] + day
 			done = r.To
 		}
 
 		if done > 0 {
 			rewritten += text[done:]
-			isKnown = isKnown && ed.canRewrite(f, rewritten)
-			rewrites = append(rewrites, func() { ed.buffer.write(f.textField, rewritten) })
+			isKnown = isKnown && it.canRewrite(f, rewritten)
+			rewrites = append(rewrites, func() { it.buffer.write(f.textField, rewritten) })
 		}
 	}
 

@@ -32,21 +32,21 @@ func textsOf(c *signage.Content) []*signage.Text {
 }
 
 // earlierContent returns what the edited item corrects or was copied from, or nil.
-func (ed *editor) earlierContent() *signage.Content {
-	if item, known := ed.office.signage.Item(ed.buffer.Item); known {
+func (it editedItem) earlierContent() *signage.Content {
+	if item, known := it.office.signage.Item(it.buffer.Item); known {
 		return &cmp.Or(item.Live, item.Draft).Content
 	}
-	return ed.buffer.CopyOf
+	return it.buffer.CopyOf
 }
 
 // outdatedTranslations returns the texts of a variant that are unchanged although the main texts
 // have changed. For example, the user changes "do piątku" to "do środy", and the English text still
 // says "until Friday". The title and the text count together, since a new title can cancel what the
 // old text says.
-func (ed *editor) outdatedTranslations(v signage.Variant) (texts []*string) {
-	was := ed.earlierContent()
-	is := &ed.buffer.Edition.Content
-	main := ed.mainVariant()
+func (it editedItem) outdatedTranslations(v signage.Variant) (texts []*string) {
+	was := it.earlierContent()
+	is := &it.buffer.Edition.Content
+	main := it.mainVariant()
 	if was == nil {
 		return nil
 	}
@@ -76,9 +76,9 @@ func (ed *editor) outdatedTranslations(v signage.Variant) (texts []*string) {
 	return texts
 }
 
-func (ed *editor) outdatedVariants() []signage.Variant {
-	translations := ed.variants()[1:] // the first variant is the item's own language
-	return slices.DeleteFunc(translations, func(v signage.Variant) bool { return ed.outdatedTranslations(v) == nil })
+func (it editedItem) outdatedVariants() []signage.Variant {
+	translations := it.variants()[1:] // the first variant is the item's own language
+	return slices.DeleteFunc(translations, func(v signage.Variant) bool { return it.outdatedTranslations(v) == nil })
 }
 
 // translationsPage shows the outdated translations before the item is published. No button has the
@@ -124,9 +124,9 @@ func (ed *editor) dropOutdatedTranslations() {
 }
 
 // tabName returns the label of a variant's tab, with a tick if it is a translation that has text.
-func (ed *editor) tabName(v signage.Variant) phrase.Text {
-	if c := &ed.buffer.Edition.Content; v != c.Main() && c.Title.Own(v)+c.Text.Own(v) != "" {
-		return phrase.Literal(ed.office.localize(variantName(v)) + " ✓")
+func (it editedItem) tabName(v signage.Variant) phrase.Text {
+	if c := &it.buffer.Edition.Content; v != c.Main() && c.Title.Own(v)+c.Text.Own(v) != "" {
+		return phrase.Literal(it.office.localize(variantName(v)) + " ✓")
 	}
 	return variantName(v)
 }

@@ -9,10 +9,10 @@ import (
 
 // wrongWeekdayPrompt asks about a weekday that contradicts its date, as in "Friday, 5 November
 // 2026", which is a Thursday. Either may be the mistake, so the user corrects the text by hand.
-func (ed *editor) wrongWeekdayPrompt() (textPrompt, bool) {
-	ov := ed.office
-	for _, field := range ed.shownFields() {
-		wrong := pastetext.ReadTimes(ed.buffer.fieldText(field.textField), ov.local(ov.now)).WrongWeekday
+func (it editedItem) wrongWeekdayPrompt() (textPrompt, bool) {
+	ov := it.office
+	for _, field := range it.shownFields() {
+		wrong := pastetext.ReadTimes(it.buffer.fieldText(field.textField), ov.local(ov.now)).WrongWeekday
 		if wrong.Words == "" {
 			continue
 		}

@@ -69,7 +69,10 @@ func TestNoTaskTakesMoreTouches(t *testing.T) {
 		task func(*hand)
 	}{
 		{"a typed notice", 6, signage.Notice, func(h *hand) { h.press("new"); h.write("title", "Ferie", "text", "Zapraszamy.") }},
-		{"a pasted notice", 3, signage.Notice, func(h *hand) { h.paste(content.Pasted{Text: "Ferie\nZapraszamy."}) }},
+		{"a pasted notice", 4, signage.Notice, func(h *hand) {
+			h.paste(content.Pasted{Text: "Ferie\nZapraszamy."})
+			h.press("first_line")
+		}},
 		{"a notice that begins with its photograph", 5, signage.Notice, func(h *hand) {
 			h.press("new")
 			h.paste(picture)

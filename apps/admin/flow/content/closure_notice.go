@@ -30,38 +30,38 @@ func (ed *editor) beginClosure() {
 	}
 	ed.setClosureTitle(&ed.buffer.Edition.Content)
 	ed.setCloses(true)
+	ed.markChanged()
 }
 
-func (ed *editor) setClosureTitle(c *signage.Content) {
-	unit, _ := ed.office.plan.Unit(ed.buffer.Unit)
+func (it editedItem) setClosureTitle(c *signage.Content) {
+	unit, _ := it.office.plan.Unit(it.buffer.Unit)
 	title := phrase.T("editor.closed_title", "Unit", unit.Name.In(string(c.Main())))
-	setText(ed.mainText(&c.Title), localizeFor(c, title), signage.MaxTitle)
+	setText(it.mainText(&c.Title), localizeFor(c, title), signage.MaxTitle)
 }
 
 // setCloses sets whether the notice announces a closure, which screens repeat often. A unit's
 // closure without a date is for today, unless a pasted text names days. The office's days are never
 // guessed, since they go on to its calendar.
-func (ed *editor) setCloses(on bool) {
-	e := &ed.buffer.Edition
+func (it editedItem) setCloses(on bool) {
+	e := &it.buffer.Edition
 	e.Content.Closes = on
 
 	// AllowsEnd(0) is true only for a text that names no coming day and is not open-ended.
-	namesDays := ed.buffer.pasted != nil && !ed.timesOfWords().AllowsEnd(0)
-	if on && ed.buffer.Unit != "" && !namesDays && ed.office.typedPeriod(e.Content) == "" {
-		delete(ed.buffer.Typed, "at")
-		ed.setEvent(signage.Content{At: ed.office.momentOn(ed.office.dateOf(ed.office.now), 0)})
+	namesDays := it.buffer.pasted != nil && !it.timesOfWords().AllowsEnd(0)
+	if on && it.buffer.Unit != "" && !namesDays && it.office.typedPeriod(e.Content) == "" {
+		delete(it.buffer.Typed, "at")
+		it.setEvent(signage.Content{At: it.office.momentOn(it.office.dateOf(it.office.now), 0)})
 	}
 
 	// Often gives an item extra turns on the screens. An item that is shown alone needs none.
 	if !e.HidesOthers() {
 		e.Often = on
 	}
-	ed.markChanged()
 }
 
-func (ed *editor) offersClosure() bool {
-	c := &ed.buffer.Edition.Content
-	return c.Kind == signage.Notice && (c.Closes || ed.office.canAnnounceClosure(ed.buffer.Unit))
+func (it editedItem) offersClosure() bool {
+	c := &it.buffer.Edition.Content
+	return c.Kind == signage.Notice && (c.Closes || it.office.canAnnounceClosure(it.buffer.Unit))
 }
 
 func (pb *editorPages) closureCheckbox() {
@@ -69,7 +69,10 @@ func (pb *editorPages) closureCheckbox() {
 		return
 	}
 
-	b := pb.Checkbox("closes", "editor.field.closes", pb.editor.buffer.Edition.Content.Closes, pb.editor.setCloses)
+	b := pb.Checkbox("closes", "editor.field.closes", pb.editor.buffer.Edition.Content.Closes, func(on bool) {
+		pb.editor.setCloses(on)
+		pb.editor.markChanged()
+	})
 	switch _, isEntry := pb.editor.closureEntry(); {
 	case pb.editor.buffer.Unit == "": // the office itself gets no hint here, but a warning from openOfficeNote
 	case isEntry:

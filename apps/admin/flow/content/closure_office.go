@@ -123,7 +123,7 @@ func (ov *officeView) officeStaysOpenText() phrase.Text {
 
 // openOfficeNote tells the writer what is still needed to close the office.
 func (pb *editorPages) openOfficeNote() {
-	w := &pb.editor.buffer
+	w := pb.editor.buffer
 	if _, isOpen := pb.office.missingClosure(w.Unit, &w.Edition.Content); !isOpen {
 		return
 	}

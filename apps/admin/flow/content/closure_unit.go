@@ -33,9 +33,9 @@ func (ov *officeView) mayEditUnitCalendar(u plan.UnitID) bool {
 // closureEntry returns the edited item as a calendar entry. It returns false if the entry would
 // lose anything that the user has given, such as a picture or other screens. The item then remains
 // a notice that announces a closure.
-func (ed *editor) closureEntry() (plan.CalendarEntry, bool) {
-	w, c := &ed.buffer, &ed.buffer.Edition.Content
-	if _, isStored := ed.office.signage.Item(w.Item); isStored || !c.Closes || !ed.office.mayEditUnitCalendar(w.Unit) {
+func (it editedItem) closureEntry() (plan.CalendarEntry, bool) {
+	w, c := it.buffer, &it.buffer.Edition.Content
+	if _, isStored := it.office.signage.Item(w.Item); isStored || !c.Closes || !it.office.mayEditUnitCalendar(w.Unit) {
 		return plan.CalendarEntry{}, false
 	}
 
@@ -43,39 +43,39 @@ func (ed *editor) closureEntry() (plan.CalendarEntry, bool) {
 	// its closures go there too.
 	plain := signage.Edition{
 		Content:  signage.Content{Kind: signage.Notice, Language: c.Language, Closes: true, At: c.At, Until: c.Until, Text: c.Text},
-		Audience: ed.office.newAudience(w.Unit),
-		Schedule: signage.Schedule{Until: ed.office.eventEnd(c)},
+		Audience: it.office.newAudience(w.Unit),
+		Schedule: signage.Schedule{Until: it.office.eventEnd(c)},
 		Often:    true,
 	}
-	ed.setClosureTitle(&plain.Content)
+	it.setClosureTitle(&plain.Content)
 
 	// The entry's ID is a hash of the item's ID, so the same item always makes the same entry.
 	id := fnv.New64a()
 	fmt.Fprint(id, w.Item)
-	first := ed.office.dateOf(c.At)
-	last := ed.office.dateOf(max(c.At, c.Until-1)) // an end at midnight belongs to the day before
+	first := it.office.dateOf(c.At)
+	last := it.office.dateOf(max(c.At, c.Until-1)) // an end at midnight belongs to the day before
 	e := plan.CalendarEntry{
 		ID:       plan.EntryID(fmt.Sprintf("e%016x", id.Sum64())),
 		What:     plan.Closed,
 		Who:      onlyUnit(w.Unit),
 		When:     calendar.Between(first, last),
-		Sentence: plan.Names{PL: c.Text.PL, EN: c.Text.EN, UK: c.Text.UK}.Marked(ed.office.plan.Language),
+		Sentence: plan.Names{PL: c.Text.PL, EN: c.Text.EN, UK: c.Text.UK}.Marked(it.office.plan.Language),
 	}
 
 	// A closure for a part of a day lasts until midnight, unless it ends on the same day.
-	if !ed.office.isWholeDays(c) {
-		e.During = (calendar.Span{From: ed.office.minuteOfDay(c.At), To: calendar.AllDay().To})
-		if ed.office.dateOf(c.Until) == first {
-			e.During.To = ed.office.minuteOfDay(c.Until)
+	if !it.office.isWholeDays(c) {
+		e.During = (calendar.Span{From: it.office.minuteOfDay(c.At), To: calendar.AllDay().To})
+		if it.office.dateOf(c.Until) == first {
+			e.During.To = it.office.minuteOfDay(c.Until)
 		}
 	}
 
 	// An entry has only one line of text, without easy-to-read wording. It also has the same hours
 	// on all its days, so a closure with hours must be within one day.
 	isSentence := c.Text.Easy == "" && !strings.Contains(c.Text.PL+c.Text.EN+c.Text.UK, "\n")
-	fitsCalendar := isOnePeriod(c) && (ed.office.isWholeDays(c) || first == last)
+	fitsCalendar := isOnePeriod(c) && (it.office.isWholeDays(c) || first == last)
 	losesNothing := fitsCalendar && isSentence && sameEdition(&plain, &w.Edition)
-	return e, losesNothing && len(ed.office.plan.CheckEntry(e)) == 0
+	return e, losesNothing && len(it.office.plan.CheckEntry(e)) == 0
 }
 
 // saveClosure sends an entry that closes the edited item's unit, unless the unit is closed for that

@@ -12,46 +12,56 @@ import (
 	"okienko/office/signage"
 )
 
+// An item is one piece of content for the screens, and an edition is one state of it. This file
+// defines what the editor holds while a person writes an edition. Copies of a buffer share its
+// slices and maps, so whoever changes a buffer clones it first.
+
 // EditBuffer is an edition of an item that is being edited, and that the office does not have yet.
-// It holds the edition, the raw input of its fields, and the user's place in the editor. The exported
-// fields are stored on this computer as an unsaved draft; the others last until the window closes.
+// Drafts are stored as JSON, so the keys must not change; see editor_storedformat.go.
 type EditBuffer struct {
-	signage.Ref
+	signage.Ref                        // the item, and the revision that the edition will replace
 	Unit          plan.UnitID          `json:"Unit"`
 	Edition       signage.Edition      `json:"Post"`
 	Typed         map[string]TypedText `json:"Typed"`           // the raw input, by field ID
 	HiddenColumns []table.Column       `json:"Spare"`           // of its table; they are not saved in the office
 	Lines         *listEdit            `json:"Lines,omitempty"` // set once its events or table are typed as text
-	file          tableFile            // where its table came from
-	pasted        *proposal            // what was made of the last pasted text
-	pastedCells   table.Workbook       // what pasted was read from, if it was cells
-	mailCut       *mailCut             // the last paste into a field that has left out a mail's lines
-	checks        checkState
-	removal       *removal // undoes the removal of a row, until the next change
 	Position
 
-	HasImpliedEnd bool             `json:"EndFollows"` // its end follows from its kind and dates, and moves with them
-	Endless       bool             `json:"Endless"`    // like Edition.ForEver, which a draft of an earlier release may lack
-	HasNewFile    bool             `json:"NewFile"`    // a file has replaced its earlier file
-	CopyOf        *signage.Content `json:"CopyOf"`     // the original content, if it began as a copy
+	// These are the user's choices that the edition has no field for.
+	end                 endChoice     // decides the edition's Schedule.Until and ForEver
+	IsWebTicked         bool          `json:"WebGivesWay,omitempty"`         // it goes to the web whenever its content allows
+	DeclinesWeb         bool          `json:"DeclinesWeb,omitempty"`         // the user has unticked the web; this outlasts a change of unit
+	DeclinesDescription bool          `json:"DeclinesDescription,omitempty"` // its picture may go to the web without a description
+	HasDefaultStyle     bool          `json:"StyleFollows"`                  // the user has not chosen a style
+	ShowsChildren       bool          `json:"ShowsChildren"`                 // the user has said so, and must enter a consent
+	UrgentUnits         []plan.UnitID `json:"UrgentUnits,omitempty"`         // the units that marking it as urgent has added to its audience
+
+	// These say where the edition came from.
+	CopyOf      *signage.Content `json:"CopyOf"`      // the original content, if it began as a copy
+	HasNewFile  bool             `json:"NewFile"`     // a file has replaced its earlier file
+	MayBeNotice bool             `json:"MayBeNotice"` // it began as a picture in a blank item, so a title would make it a notice
 
 	// PosterTitles holds the titles of pictures that were imported together, by checksum, until the
 	// user says whether they are one gallery or separate posters.
 	PosterTitles map[string]string `json:"Posters"`
 
-	HasDefaultStyle bool `json:"StyleFollows"` // the user has not chosen a style
+	// These let the buffer be erased when a consent ends, such as a parent's to show a drawing.
+	ErasedWith   []signage.ItemID `json:"ErasedWith"` // items under consent that it edits or shares a file with
+	ConsentFiles []signage.File   `json:"Works"`      // its files that the office keeps under consent
 
-	MayBeNotice   bool `json:"MayBeNotice"`   // it began as a picture in a blank item, so a title would make it a notice
-	ShowsChildren bool `json:"ShowsChildren"` // the user has said so, and must enter a consent
+	// These are not stored, and last until the window closes.
+	file    tableFile    // where its table came from
+	pasted  *pasteRecord // the last text that was pasted as its whole content
+	mailCut *mailCut     // the last paste into a field that has left out a mail's lines
+	checks  checkState   // what the user has been asked before publishing
+	removal *removal     // undoes the removal of a row, until the next change
+}
 
-	IsWebSuspended      bool `json:"WebGivesWay,omitempty"`         // the web is ticked, but the content cannot go there for now
-	DeclinesWeb         bool `json:"DeclinesWeb,omitempty"`         // the user has unticked the web; this outlasts a change of unit
-	DeclinesDescription bool `json:"DeclinesDescription,omitempty"` // its picture may go to the web without a description
-
-	UrgentUnits []plan.UnitID `json:"UrgentUnits,omitempty"` // the units that marking it as urgent has added to its audience
-
-	ErasedWith   []signage.ItemID `json:"ErasedWith"` // items under consent that it edits or shares a file with; erasing one erases it too
-	ConsentFiles []signage.File   `json:"Works"`      // its files that the office keeps under consent, such as pupils' drawings
+// bufferOf returns a buffer with a copy of an edition, open at the editor's first tab.
+func bufferOf(ref signage.Ref, unit plan.UnitID, e signage.Edition, end endChoice) EditBuffer {
+	w := EditBuffer{Ref: ref, Unit: unit, Edition: e, end: end, Position: Position{Tab: contentTab}}
+	w.IsWebTicked = w.goesToWeb()
+	return w.clone()
 }
 
 // Position is the user's place in the editor.

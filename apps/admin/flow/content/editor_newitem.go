@@ -81,7 +81,7 @@ func (ed *editor) keepTitleOpen() {
 
 	ed.buffer.MayBeNotice = true
 	ed.route.focus = "title"
-	ed.unsaved.store(ed.office.owner, ed.buffer)
+	ed.unsaved.store(ed.office.owner, *ed.buffer)
 }
 
 // awaitsTitle reports whether a title would turn the edited item's poster into a notice.
@@ -92,7 +92,7 @@ func (w EditBuffer) awaitsTitle() bool {
 
 // openTitleField adds the empty title of a poster that may yet become a notice.
 func (pb *editorPages) openTitleField() *page.Block {
-	w := &pb.editor.buffer
+	w := pb.editor.buffer
 	c := &w.Edition.Content
 	return pb.fields.field("title", "", func(text string) phrase.Text {
 		w.MayBeNotice = false

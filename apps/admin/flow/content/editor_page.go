@@ -53,7 +53,7 @@ const (
 // editPage builds the editor: notes at the top, the current tab's form on the left, and warnings
 // and the preview on the right.
 func (pb *editorPages) editPage() {
-	w := &pb.editor.buffer
+	w := pb.editor.buffer
 	pb.Page.Name += "_" + string(w.Tab)
 	pb.Page.Subtitle = phrase.Literal(pb.office.unitName(w.Unit))
 	pb.Page.Bar = pb.editor.summary()
@@ -64,7 +64,7 @@ func (pb *editorPages) editPage() {
 	pb.proposalNote()
 	pb.fields.mailCutNote()
 	// The note offers to undo the last import, which must not bring back an erased picture.
-	if last := &pb.importer.currentImport.last; !pb.unsaved.hasErasedFile(last.before) {
+	if last := &pb.importer.currentImport.last; !pb.office.hasErasedFile(last.before) {
 		last.note(pb.Builder, w, pb.editor.markChanged)
 	}
 
@@ -137,7 +137,7 @@ func (pv *previewer) showTab(tab editorTab) {
 
 // titleField adds the title in one variant, with the tabs that lead to the others.
 func (pb *editorPages) titleField(id string, shown signage.Variant) *page.Block {
-	w := &pb.editor.buffer
+	w := pb.editor.buffer
 	c := &w.Edition.Content
 	pb.Page.Focus = id
 	isOpen := w.awaitsTitle() && shown == pb.editor.mainVariant()
@@ -201,7 +201,7 @@ func (pb *editorPages) publishButton() {
 
 // discard throws away the unsaved changes and closes the editor. The list offers to undo that.
 func (sv *saver) discard() {
-	w := sv.editor.buffer
+	w := *sv.editor.buffer
 	if sv.importer.awaitsFile() {
 		sv.importer.stopImport()
 	}
@@ -243,6 +243,7 @@ func (pb *editorPages) conflictNote() {
 func (pb *editorPages) contentForm() {
 	c := &pb.editor.buffer.Edition.Content
 	pb.titleField("title", pb.editor.mainVariant())
+	pb.fields.firstLineOffer()
 	if hasCommonForm(c.Kind) {
 		pb.commonForm()
 		return
@@ -348,18 +349,18 @@ func (pb *formFields) airOptions(current int, set func(int)) []builder.Option {
 
 // variants returns the variants in the order of their tabs: the item's language, the other
 // languages, and easy-to-read wording.
-func (ed *editor) variants() []signage.Variant {
+func (it editedItem) variants() []signage.Variant {
 	const easyAt = 1 // screens show easy-to-read wording straight after the item's language
-	languages := slices.Delete(signage.VariantsIn(ed.mainVariant()), easyAt, easyAt+1)
+	languages := slices.Delete(signage.VariantsIn(it.mainVariant()), easyAt, easyAt+1)
 	return append(languages, signage.Easy)
 }
 
 // translation returns the variant that the languages tab edits.
-func (ed *editor) translation() signage.Variant {
-	if v := ed.buffer.Variant; v != "" && v != ed.mainVariant() {
+func (it editedItem) translation() signage.Variant {
+	if v := it.buffer.Variant; v != "" && v != it.mainVariant() {
 		return v
 	}
-	return ed.variants()[1] // the first language after the item's own
+	return it.variants()[1] // the first language after the item's own
 }
 
 // upTo returns the numbers from zero to last, inclusive.
@@ -446,20 +447,20 @@ func (pb *editorPages) moreForm() {
 
 // setOwner moves a new item to another unit, and with it to that unit's screens. It also goes to
 // that unit's web page, unless it is a copy or the user has unticked the web.
-func (ed *editor) setOwner(u plan.UnitID) {
-	if u == ed.buffer.Unit {
+func (it editedItem) setOwner(u plan.UnitID) {
+	if u == it.buffer.Unit {
 		return
 	}
 
-	if a := &ed.buffer.Edition.Audience; slices.Equal(a.Units, []plan.UnitID{ed.buffer.Unit}) {
+	if a := &it.buffer.Edition.Audience; slices.Equal(a.Units, []plan.UnitID{it.buffer.Unit}) {
 		a.Units = []plan.UnitID{u}
 	}
 
-	isUnticked := ed.office.signage.HasWeb(ed.buffer.Unit) && !ed.buffer.isWebTicked()
-	ed.buffer.Unit = u
-	ed.buffer = ed.office.withWeb(ed.buffer, ed.buffer.isOriginal() && !isUnticked)
+	isUnticked := it.office.signage.HasWeb(it.buffer.Unit) && !it.buffer.IsWebTicked
+	it.buffer.Unit = u
+	it.buffer.IsWebTicked = it.buffer.isOriginal() && !isUnticked
 
 	// A unit's closure never becomes the office's in this way. If its words say that, closurePrompt
 	// asks.
-	ed.buffer.Edition.Content.Closes = ed.buffer.Edition.Content.Closes && ed.office.canClose(u)
+	it.buffer.Edition.Content.Closes = it.buffer.Edition.Content.Closes && it.office.canClose(u)
 }

@@ -24,7 +24,7 @@ const contactLines = "contact_lines"
 
 // contactsField adds the box with all contacts, which is quicker to fill than a form for each.
 func (pb *rowPages) contactsField() {
-	b := pb.fields.field(contactLines, contactsText(pb.editor.buffer.Edition.Content.Data.Contacts), pb.editor.setContacts)
+	b := pb.fields.parsedField(contactLines, contactsText(pb.editor.buffer.Edition.Content.Data.Contacts), pb.editor.setContacts)
 	b.Multiline = true
 	b.Hint = phrase.T("editor.contacts_hint")
 }
@@ -45,8 +45,8 @@ func contactLine(c signage.Contact) string {
 
 // setContacts parses the box's text into the item's contacts, or returns what is wrong with it. A
 // line that is unchanged keeps its contact exactly as it is.
-func (ed *editor) setContacts(text string) phrase.Text {
-	data := &ed.buffer.Edition.Content.Data
+func (it editedItem) setContacts(text string) phrase.Text {
+	data := &it.buffer.Edition.Content.Data
 	before := builder.Map(data.Contacts, contactLine)
 	var all []signage.Contact
 	for line := range strings.SplitSeq(text, "\n") {
@@ -68,19 +68,21 @@ func (ed *editor) setContacts(text string) phrase.Text {
 	return phrase.Text{}
 }
 
-// pasteContacts appends copied cells to the box.
-func (im *importer) pasteContacts(cells string) {
-	im.editor.buffer = im.editor.buffer.clone()
-	text := contactsText(im.editor.buffer.Edition.Content.Data.Contacts)
-	if typed, found := im.editor.buffer.Typed[contactLines]; found {
-		text = typed.Text
+// contactsBoxText returns what the box shows.
+func (w *EditBuffer) contactsBoxText() string {
+	if typed, found := w.Typed[contactLines]; found {
+		return typed.Text
 	}
+	return contactsText(w.Edition.Content.Data.Contacts)
+}
 
-	im.preview.showTab(contentTab)
-	text = tidyLines(text + "\n" + withoutTabs(cells))
-	problem := im.editor.setContacts(text)
-	im.editor.buffer.Typed[contactLines] = TypedText{text, problem, im.editor.buffer.Position}
-	im.editor.markChanged()
+// pasteContacts appends copied cells to the box.
+func (it editedItem) pasteContacts(cells string) {
+	w := it.buffer
+	*w = w.clone()
+	text := tidyLines(w.contactsBoxText() + "\n" + withoutTabs(cells))
+	problem := it.setContacts(text)
+	w.Typed[contactLines] = TypedText{Text: text, Error: problem, Position: w.Position}
 }
 
 // withoutTabs turns copied cells into lines of contacts. A row of headings gives no line, but says

@@ -81,8 +81,8 @@ func hasImportanceInForm(c *signage.Content) bool {
 	return c.Kind == signage.Notice || hasCommonForm(c.Kind) && len(c.Media) > 0
 }
 
-func (ed *editor) setImportance(to importance) {
-	e := &ed.buffer.Edition
+func (it editedItem) setImportance(to importance) {
+	e := &it.buffer.Edition
 	if to == importanceOf(e) {
 		return
 	}
@@ -90,12 +90,12 @@ func (ed *editor) setImportance(to importance) {
 	e.Class = signage.Ordinary
 	e.Priority = 0
 	e.Often = to == often
-	ed.setUrgent(to == urgent)
+	it.setUrgent(to == urgent)
 	if to == alone {
 		e.Class = signage.Campaign
 		if e.Schedule.Until == 0 {
 			// An item that hides all others may not stay for ever, so that choice is taken back.
-			ed.chooseEnd(0, false)
+			it.buffer.replaceEnd(endImplied)
 		}
 	}
 }

@@ -29,7 +29,7 @@ func (pb *editorPages) subtitlesForm() {
 		pb.Warning(phrase.T("subtitles.too_late", "Length", writeCueTime(c.Media[0].Millis)))
 	}
 
-	b := pb.fields.field(subtitlesID, writeCues(c.Subtitles), func(text string) phrase.Text {
+	b := pb.fields.parsedField(subtitlesID, writeCues(c.Subtitles), func(text string) phrase.Text {
 		cues, problem := readCues(text)
 		if problem.Empty() {
 			c.Subtitles = cues

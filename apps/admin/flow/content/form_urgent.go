@@ -19,18 +19,18 @@ import (
 // title. Those pages speak for the whole office, so they list an urgent item only if it goes to the
 // web and the office itself has published or approved it. Another unit's item gets that approval by
 // being sent to the office's screens.
-func (ed *editor) urgentHint() phrase.Text {
+func (it editedItem) urgentHint() phrase.Text {
 	const officeItself plan.UnitID = ""
-	w := &ed.buffer
-	officeName := ed.office.unitName(officeItself)
-	actsForOffice := ed.office.mayPublish(officeItself)
+	w := it.buffer
+	officeName := it.office.unitName(officeItself)
+	actsForOffice := it.office.mayPublish(officeItself)
 
 	isOutage := w.Edition.Content.Kind == signage.Outage
 
 	// An outage is the exception, since some people may send one to the office's screens without
 	// asking. So for an outage, it counts only whether the office has approved this very title.
-	stored, isStored := ed.office.signage.Item(w.Item)
-	hasApprovedTitle := isOutage && isStored && ed.office.signage.MayAppearOnFirstPage(stored, &w.Edition)
+	stored, isStored := it.office.signage.Item(w.Item)
+	hasApprovedTitle := isOutage && isStored && it.office.signage.MayAppearOnFirstPage(stored, &w.Edition)
 
 	switch {
 	case !w.goesToWeb():
@@ -39,7 +39,7 @@ func (ed *editor) urgentHint() phrase.Text {
 		return phrase.T("editor.urgent.first_page")
 	case isOutage && !actsForOffice:
 		return phrase.T("editor.urgent.needs_approval", "Office", officeName)
-	case !ed.office.signage.ReachesOffice(&w.Edition):
+	case !it.office.signage.ReachesOffice(&w.Edition):
 		return phrase.T("editor.urgent.needs_office", "Office", officeName)
 	case !actsForOffice:
 		return phrase.T("editor.urgent.needs_approval", "Office", officeName)
@@ -48,8 +48,8 @@ func (ed *editor) urgentHint() phrase.Text {
 }
 
 // setUrgent sets or clears the mark. Clearing it takes back the screens that setting it has added.
-func (ed *editor) setUrgent(isUrgent bool) {
-	w := &ed.buffer
+func (it editedItem) setUrgent(isUrgent bool) {
+	w := it.buffer
 	audience := &w.Edition.Audience
 	w.Edition.Urgent = isUrgent
 
@@ -59,7 +59,7 @@ func (ed *editor) setUrgent(isUrgent bool) {
 
 	if isUrgent && !audience.Everywhere {
 		isChosen := func(u plan.UnitID) bool { return slices.Contains(audience.Units, u) }
-		w.UrgentUnits = slices.DeleteFunc(ed.office.unitsForUrgent(w.Unit), isChosen)
+		w.UrgentUnits = slices.DeleteFunc(it.office.unitsForUrgent(w.Unit), isChosen)
 		audience.Units = append(audience.Units, w.UrgentUnits...)
 	}
 }
@@ -75,7 +75,7 @@ func (ov *officeView) unitsForUrgent(owner plan.UnitID) []plan.UnitID {
 // urgentReachNote names the other units whose approval would delay an urgent item. If the user has
 // chosen no such unit, but could reach some with an outage, the note names these units instead.
 func (pb *editorPages) urgentReachNote() {
-	ed, w := pb.editor, &pb.editor.buffer
+	ed, w := pb.editor, pb.editor.buffer
 	if !w.Edition.Urgent {
 		return
 	}
@@ -95,23 +95,23 @@ func (pb *editorPages) urgentReachNote() {
 
 // unitsToApprove returns the other units that an audience reaches, and for which the user may not
 // publish.
-func (ed *editor) unitsToApprove(a signage.Audience) []plan.UnitID {
-	reached := ed.office.signage.UnitsShowing(ed.office.plan, &signage.Edition{Audience: a})
-	return slices.DeleteFunc(reached, func(u plan.UnitID) bool { return u == ed.buffer.Unit || ed.office.mayPublish(u) })
+func (it editedItem) unitsToApprove(a signage.Audience) []plan.UnitID {
+	reached := it.office.signage.UnitsShowing(it.office.plan, &signage.Edition{Audience: a})
+	return slices.DeleteFunc(reached, func(u plan.UnitID) bool { return u == it.buffer.Unit || it.office.mayPublish(u) })
 }
 
 // mayBecomeOutage reports whether the edited item is a notice that the user could publish on any
 // screen as an outage.
-func (ed *editor) mayBecomeOutage() bool {
-	e := &ed.buffer.Edition
-	isPlainNotice := ed.suits(pastetext.Suggestion{Kind: signage.Outage}) && !e.Content.Untitled && !e.HidesOthers()
-	return isPlainNotice && ed.office.plan.AnnouncesOutages(ed.office.env.User, ed.buffer.Unit)
+func (it editedItem) mayBecomeOutage() bool {
+	e := &it.buffer.Edition
+	isPlainNotice := it.suits(pastetext.Suggestion{Kind: signage.Outage}) && !e.Content.Untitled && !e.HidesOthers()
+	return isPlainNotice && it.office.plan.AnnouncesOutages(it.office.env.User, it.buffer.Unit)
 }
 
 // outageOffer returns the button that makes the edited notice an outage, and adds the screens of
 // some units. It returns nil if that would not spare the user their approval.
 func (pb *editorPages) outageOffer(added []plan.UnitID) []screen.Item {
-	ed, w := pb.editor, &pb.editor.buffer
+	ed, w := pb.editor, pb.editor.buffer
 	if !ed.mayBecomeOutage() {
 		return nil
 	}

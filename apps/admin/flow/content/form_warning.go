@@ -27,33 +27,33 @@ func (ov *officeView) newWarning() signage.Warning {
 }
 
 // soleWarning returns the edited item's one warning, or a new one.
-func (ed *editor) soleWarning() signage.Warning {
-	if all := ed.buffer.Edition.Content.Data.Warnings; len(all) > 0 {
+func (it editedItem) soleWarning() signage.Warning {
+	if all := it.buffer.Edition.Content.Data.Warnings; len(all) > 0 {
 		return all[0]
 	}
-	return ed.office.newWarning()
+	return it.office.newWarning()
 }
 
 // hasOwnName reports whether an item of one warning is named neither after that warning nor after
 // its kind.
-func (ed *editor) hasOwnName() bool {
-	c := &ed.buffer.Edition.Content
-	_, isTyped := ed.buffer.Typed["title:item"]
-	automatic := []string{"", localizeFor(c, kindName(c.Kind)), ed.soleWarning().Title.Own(c.Main())}
+func (it editedItem) hasOwnName() bool {
+	c := &it.buffer.Edition.Content
+	_, isTyped := it.buffer.Typed["title:item"]
+	automatic := []string{"", kindTitle(c), it.soleWarning().Title.Own(c.Main())}
 	return isTyped || !slices.Contains(automatic, c.MainTitle())
 }
 
-func (ed *editor) isNamedAfterWarning() bool {
-	return isOneWarning(&ed.buffer.Edition.Content) && !ed.hasOwnName()
+func (it editedItem) isNamedAfterWarning() bool {
+	return isOneWarning(&it.buffer.Edition.Content) && !it.hasOwnName()
 }
 
 // changeSoleWarning applies change to the item's one warning, and renames the item after it unless
 // the item has its own name. An empty warning is not kept, since it would stand in for a source
 // that is chosen later.
-func (ed *editor) changeSoleWarning(change func(*signage.Warning)) {
-	c := &ed.buffer.Edition.Content
-	keepsName := ed.hasOwnName()
-	w := ed.soleWarning()
+func (it editedItem) changeSoleWarning(change func(*signage.Warning)) {
+	c := &it.buffer.Edition.Content
+	keepsName := it.hasOwnName()
+	w := it.soleWarning()
 	change(&w)
 
 	c.Data.Warnings = []signage.Warning{w}
@@ -61,25 +61,25 @@ func (ed *editor) changeSoleWarning(change func(*signage.Warning)) {
 		c.Title = w.Title
 	}
 
-	saysNothing := w == signage.Warning{ID: w.ID, From: w.From} && w.From <= ed.office.now
+	saysNothing := w == signage.Warning{ID: w.ID, From: w.From} && w.From <= it.office.now
 	if saysNothing {
 		c.Data.Warnings = nil
 	}
-	if saysNothing && !keepsName {
-		ed.nameAfterKind()
-	}
 }
 
-func (ed *editor) nameAfterKind() {
-	c := &ed.buffer.Edition.Content
-	c.Title = signage.Text{}
-	*ed.mainText(&c.Title) = localizeFor(c, kindName(c.Kind))
+// returnToOneWarning switches from the list to the form of one warning. An item without a title is
+// named after that warning again.
+func (it editedItem) returnToOneWarning() {
+	it.forgetWarningFields()
+	if c := &it.buffer.Edition.Content; c.MainTitle() == "" {
+		c.Title = it.soleWarning().Title
+	}
 }
 
 // forgetWarningFields drops the typed texts when the editor switches between the form of one
 // warning and the list. Both use the same field IDs for different texts.
-func (ed *editor) forgetWarningFields() {
-	maps.DeleteFunc(ed.buffer.Typed, func(id string, _ TypedText) bool {
+func (it editedItem) forgetWarningFields() {
+	maps.DeleteFunc(it.buffer.Typed, func(id string, _ TypedText) bool {
 		name, _, _ := strings.Cut(id, ":")
 		return slices.Contains([]string{"title", "text", "begins", "ends", "issuer"}, name)
 	})
@@ -158,8 +158,8 @@ func (pb *editorPages) addSecondWarning() {
 		return
 	}
 
-	if !pb.editor.hasOwnName() {
-		pb.editor.nameAfterKind()
+	if !pb.editor.hasOwnName() { // the first warning's title would not suit both
+		pb.editor.buffer.Edition.Content.Title = signage.Text{}
 	}
 	pb.editor.forgetWarningFields()
 	pb.editor.addRow(pb.rowPages.warnings())

@@ -143,7 +143,7 @@ func (im *importer) onImported(done Imported) {
 
 	// Each file is taken by opening it in the editor. A user who is writing something else gets
 	// that page back afterwards.
-	previous := im.editor.buffer
+	previous := *im.editor.buffer
 	nav := im.route.nav
 	focus := im.route.focus
 	editedField := im.route.editedField
@@ -153,7 +153,7 @@ func (im *importer) onImported(done Imported) {
 	// The target is the item that was being edited when the import began.
 	target, isOpen := im.unsaved.unsavedBuffer(im.currentImport.into)
 	if im.editor.buffer.Item != "" && im.awaitsFile() {
-		target, isOpen = im.editor.buffer, true
+		target, isOpen = *im.editor.buffer, true
 	}
 
 	// The import is over, but takeFile still has to know whether the user asked to replace a picture.
@@ -208,7 +208,7 @@ func (im *importer) onImported(done Imported) {
 		if isTaken {
 			// takeFile has changed the target, and has noted in currentImport.last how to undo
 			// that.
-			target = im.editor.buffer
+			target = *im.editor.buffer
 			last = im.currentImport.last
 		} else if isForTarget && f.hasPictures() {
 			remarks = append(remarks, ImportedFile{Remarks: []phrase.Text{phrase.T("editor.pictures_apart")}})
@@ -217,7 +217,7 @@ func (im *importer) onImported(done Imported) {
 
 	im.currentImport = importState{last: last}
 	if isWriting {
-		im.editor.buffer = previous
+		*im.editor.buffer = previous
 		im.route.nav = nav
 		im.route.focus = focus
 		im.route.editedField = editedField
@@ -277,7 +277,7 @@ func (im *importer) takeFile(f ImportedFile) (leftOut int) {
 		// running, this file came from elsewhere, such as the library, and the wish is not about it.
 		askedToReplace := im.currentImport.replaces && !im.currentImport.isRunning()
 		imported.replaces = askedToReplace || isCorrectedBy(c, f)
-		leftOut = imported.place(&im.editor.buffer)
+		leftOut = imported.place(im.editor.buffer)
 	} else {
 		im.editor.buffer.HasNewFile = len(oldTable.Rows) > 0
 		im.editor.buffer.fill(f)
@@ -314,18 +314,18 @@ func (im *importer) takeFile(f ImportedFile) (leftOut int) {
 }
 
 // nameAfterFile gives an item without a title the title of the file that it has just taken, and
-// notes that in imported. Outages and notices need a title that the user has written.
+// notes that in imported. Notices, outages and programmes need a title that the user has written.
 func (im *importer) nameAfterFile(f ImportedFile, imported *pictureImport) {
 	c := &im.editor.buffer.Edition.Content
 	staysNotice := c.Kind == signage.Notice && (len(f.Media) == 1 || !imported.before.mayBePosters())
-	needsOwnTitle := c.Kind == signage.Outage || staysNotice
+	needsOwnTitle := c.Kind == signage.Outage || c.Kind == signage.Events || staysNotice
 	hasTitle := c.MainTitle() != "" || im.editor.buffer.Typed["title"].Text != ""
 	if hasTitle || needsOwnTitle {
 		return
 	}
 
-	if c.Kind == signage.Events || c.Kind == signage.Contacts { // programs name such files, as in basic.ics
-		f.Title = localizeFor(c, kindName(c.Kind))
+	if c.Kind == signage.Contacts { // programs name such files, as in contacts.vcf
+		f.Title = kindTitle(c)
 	}
 	setText(im.editor.mainText(&c.Title), f.Title, signage.MaxTitle)
 	delete(im.editor.buffer.Typed, "title")

@@ -277,12 +277,15 @@ func (pb *itemPages) itemActions(item signage.Item) (all []screen.Item) {
 		all = append(all, pb.button("copy", func() {
 			// The copy keeps the original's end only if somebody chose that end, it has not passed,
 			// and the edition needs none. Otherwise the end follows from the copy's date.
-			endFollows := needsEnd(e) || pb.office.hasImpliedEnd(item) || pb.office.hasPastDate(e)
-			pb.editor.duplicate(item.Unit, *e, endFollows)
+			end := savedEnd(e)
+			if needsEnd(e) || pb.office.hasImpliedEnd(item) || pb.office.hasPastDate(e) {
+				end = endImplied
+			}
+			pb.editor.duplicate(item.Unit, *e, end)
 		}))
 		if days := pb.office.daysToNextYear(e); days > 0 {
 			all = append(all, pb.button("copy_year", func() {
-				pb.editor.duplicate(item.Unit, pb.office.withLateStart(e.Shifted(days, pb.office.zone)), false /* endFollows */)
+				pb.editor.duplicate(item.Unit, pb.office.withLateStart(e.Shifted(days, pb.office.zone)), savedEnd(e))
 				pb.route.nav.Inform(phrase.T("editor.line_shifted"))
 			}))
 		}

@@ -1,7 +1,6 @@
 package content
 
 import (
-	"maps"
 	"slices"
 	"strconv"
 
@@ -116,34 +115,4 @@ func (pb *itemPages) eraseList(c signage.Content) {
 // erased: other pictures, or words that can stand alone.
 func canLosePictures(c signage.Content) bool {
 	return c.Kind.TakesPictures() && (len(c.Media) > 1 || len(c.Media) == 1 && c.StandsWithoutPictures())
-}
-
-// withoutErased returns the buffer without the pictures that the office has erased, and without
-// their captions and descriptions. kept lists the files that the office still has. isLeft reports
-// whether the rest has anything to show.
-func (w EditBuffer) withoutErased(kept []signage.File) (rest EditBuffer, isLeft bool) {
-	isKept := func(f signage.File) bool { return slices.Contains(kept, f) }
-	erased := slices.DeleteFunc(slices.Clone(w.ConsentFiles), isKept)
-
-	w = w.clone()
-	c := &w.Edition.Content
-	// Cropping was chosen for the first picture, and goes with it.
-	c.Cropped = c.Cropped && len(c.Media) > 0 && !slices.Contains(erased, c.Media[0].File)
-	w.setPictures(withoutFiles(c.Media, erased))
-	w.ConsentFiles = slices.DeleteFunc(slices.Clone(w.ConsentFiles), func(f signage.File) bool { return !isKept(f) })
-
-	// The user may be typing in a row of a list, such as the caption of an erased picture. So the
-	// texts typed in any list are dropped, and only the tab and the language remain of the
-	// position.
-	maps.DeleteFunc(w.Typed, func(_ string, t TypedText) bool { return t.List != "" })
-	w.Position = Position{Tab: w.Tab, Variant: w.Variant}
-	w.PosterTitles = nil // it holds the titles of pictures
-
-	// A buffer that began as a copy remembers the original, which must lose the pictures too.
-	if w.CopyOf != nil {
-		original := *w.CopyOf
-		original.Media = withoutFiles(original.Media, erased)
-		w.CopyOf = &original
-	}
-	return w, c.Kind.TakesPictures() && (len(c.Media) > 0 || c.StandsWithoutPictures())
 }

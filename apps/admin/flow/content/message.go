@@ -77,6 +77,8 @@ type ImportedFile struct {
 	Path     string
 	Encoding string // in which it was read
 	Sample   []byte // a few of its words, if it cannot be read until she has chosen
+
+	pastedLines string // for pasted cells whose heading must not become the title: all that was pasted
 }
 
 // CheckFiles asks which files the office lacks. The result is FilesChecked.

@@ -7,6 +7,7 @@ import (
 	"okienko/apps/admin/flow/cancelform"
 	"okienko/apps/admin/flow/nav"
 	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/sourceform"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
@@ -41,7 +42,8 @@ type Model struct {
 	monitor    monitorState
 	list       listSelection
 	sender     senderState
-	editor     editorState
+	buffer     EditBuffer // the item that is open in the editor; zero if the editor is closed
+	sourceForm sourceform.Form
 	preview    preview
 	importer   importerState
 	saver      saverState
@@ -92,7 +94,10 @@ func Update(m Model, msg Msg, w section.Env) (Model, []Intent) {
 	case feed.Update:
 		webUnits := ps.office.signage.WebUnits
 		ps.office.onUpdate(msg)
-		ps.editor.syncWebUnits(webUnits)
+		if msg.State != nil {
+			ps.unsaved.convertOld()
+		}
+		ps.editor.onWebUnitsChanged(webUnits)
 	case feed.Tick:
 		ps.office.now = msg.Now
 		ps.office.announced.Now = msg.Now
@@ -132,7 +137,7 @@ func Update(m Model, msg Msg, w section.Env) (Model, []Intent) {
 		ps.preview.onDrawn(msg)
 	default:
 		if builder.ControlID(msg) != "" {
-			ps.editor.buffer = ps.editor.buffer.clone() // controls write into it
+			*ps.editor.buffer = ps.editor.buffer.clone() // controls write into it
 
 			// A control's message is handled by building the page again and running the control's
 			// handler.

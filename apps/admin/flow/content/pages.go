@@ -32,7 +32,7 @@ func (ps *parts) pages(pb *pageBuilder) (p pages) {
 		pageBuilder: pb, office: ps.office, out: ps.out, route: ps.route,
 		editor: ps.editor, importer: ps.importer, thumbs: ps.thumbs,
 	}
-	p.sources = &sourcePages{pageBuilder: pb, office: ps.office, ids: ps.ids, route: ps.route, sender: ps.sender, editor: ps.editor}
+	p.sources = &sourcePages{pageBuilder: pb, office: ps.office, ids: ps.ids, route: ps.route, sender: ps.sender, editor: ps.editor, form: ps.sourceForm}
 
 	p.rowPages = &rowPages{
 		pageBuilder: pb, office: ps.office, route: ps.route, editor: ps.editor, tables: ps.tables, preview: ps.preview,

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/sourceform"
 	"okienko/internal/text/phrase"
 	"okienko/office/signage"
 )
@@ -24,6 +25,7 @@ type parts struct {
 	list        *itemList
 	sender      *sender
 	editor      *editor
+	sourceForm  *sourceform.Form
 	tables      *tableEditor
 	preview     *previewer
 	importer    *importer
@@ -34,7 +36,7 @@ type parts struct {
 
 // parts returns the parts of m. They point into m, and modify it.
 func (m *Model) parts() *parts {
-	ps := &parts{office: &m.office, out: &m.out, route: &m.route}
+	ps := &parts{office: &m.office, out: &m.out, route: &m.route, sourceForm: &m.sourceForm}
 	ps.approval = &approval{office: ps.office}
 	ps.ids = &idSource{idState: &m.ids, office: ps.office}
 	ps.unsaved = &draftStore{draftState: &m.unsaved, office: ps.office, out: ps.out}
@@ -46,7 +48,7 @@ func (m *Model) parts() *parts {
 	}
 	ps.sender = &sender{senderState: &m.sender, office: ps.office, out: ps.out, route: ps.route, unsaved: ps.unsaved}
 	ps.editor = &editor{
-		editorState: &m.editor, office: ps.office, approval: ps.approval, ids: ps.ids,
+		editedItem: editedItem{buffer: &m.buffer, office: ps.office}, approval: ps.approval, ids: ps.ids,
 		route: ps.route, unsaved: ps.unsaved, list: ps.list,
 	}
 	ps.tables = &tableEditor{office: ps.office, route: ps.route, editor: ps.editor}

@@ -42,72 +42,110 @@ func (pb *fileControls) pasteButton() screen.Item {
 	}), page.PasteKey)
 }
 
-// refusalOf says why a pasted text is too long for the field that it would go to. The result is
-// empty if it fits.
-func (im *importer) refusalOf(p Pasted) phrase.Text {
-	edit := textlimit.Edit{Added: cmp.Or(p.Cells, p.Text), IsMultiline: true}
-	buffer, box := &im.editor.buffer, im.editor.listBox()
+// pasteUse says what the clipboard's content is used for.
+type pasteUse int
+
+const (
+	asNothing  pasteUse = iota // a picture that is too large to be read
+	asPicture                  // it is imported like a file
+	asFiles                    // they are imported
+	asContacts                 // cells are added to the edited list of contacts
+	asRows                     // lines are added to the edited programme or table
+	asContent                  // cells or text become the content of an item
+)
+
+// useOf decides what becomes of the clipboard's content. Pictures and files come before any text.
+func (it editedItem) useOf(p Pasted) pasteUse {
 	switch {
-	case p.Cells != "" && buffer.Edition.Content.Kind == signage.Contacts:
-		edit.Text = cmp.Or(buffer.Typed[contactLines].Text, contactsText(buffer.Edition.Content.Data.Contacts))
-	case box.takes(p):
-		edit.Text = box.text()
-	case p.Cells != "":
-		return textlimit.CellsRefusal(p.Cells)
+	case p.IsTooLarge:
+		return asNothing
+	case len(p.Picture) > 0:
+		return asPicture
+	case len(p.Paths) > 0:
+		return asFiles
+	case p.Cells != "" && it.buffer.Edition.Content.Kind == signage.Contacts:
+		return asContacts
+	case it.listBox().takes(p):
+		return asRows
+	}
+	return asContent
+}
+
+// refusalOf says why pasted text is too long for the field that it would go to. The result is empty
+// if it fits.
+func (it editedItem) refusalOf(p Pasted) phrase.Text {
+	edit := textlimit.Edit{Added: cmp.Or(p.Cells, p.Text), IsMultiline: true}
+	switch it.useOf(p) {
+	case asNothing, asPicture, asFiles:
+		return phrase.Text{}
+	case asContacts:
+		edit.Text = it.buffer.contactsBoxText()
+	case asRows:
+		edit.Text = it.listBox().text()
+	case asContent:
+		if p.Cells != "" {
+			return textlimit.CellsRefusal(p.Cells)
+		}
 	}
 	return edit.Refusal()
 }
 
 // onPasted handles the clipboard's content.
 func (im *importer) onPasted(p Pasted) {
-	refusal := im.refusalOf(p)
-
 	// Both values apply to one reading of the clipboard, so takeOut clears them.
 	filled := takeOut(&im.filled)
 	isAwaited := takeOut(&im.route.isPasting)
+	if !isAwaited { // another page has opened meanwhile
+		return
+	}
+	if filled.id != "" { // the clipboard was asked for by askForLines, and not by the user
+		im.readFilled(filled, cmp.Or(p.Cells, p.Text))
+		return
+	}
 
+	if refusal := im.editor.refusalOf(p); !refusal.Empty() {
+		im.route.nav.Warn(refusal)
+		return
+	}
 	if _, isMail := withoutMailLines(p.Cells); isMail { // a mail's headers have tabs too
 		p.Cells, p.Text = "", p.Cells
 	}
 
-	switch {
-	case !isAwaited: // another page has opened meanwhile
-	case filled.id != "": // askForLines has asked
-		im.readFilled(filled, p)
-	case p.IsTooLarge:
+	switch im.editor.useOf(p) {
+	case asNothing:
 		im.route.nav.Warn(phrase.T("editor.large_copy"))
-	case len(p.Picture) > 0:
+	case asPicture:
 		name := i18n.Localize(im.office.plan.Lang(), phrase.T("editor.pasted_picture"))
 		im.startImport(Import{Paths: []string{name}, Data: p.Picture})
-	case len(p.Paths) > 0:
+	case asFiles:
 		im.beginImport(p.Paths)
-	case !refusal.Empty():
-		im.route.nav.Warn(refusal)
-	case p.Cells != "" && im.editor.buffer.Edition.Content.Kind == signage.Contacts:
-		im.pasteContacts(p.Cells)
-	case im.editor.listBox().takes(p):
+	case asContacts:
+		im.preview.showTab(contentTab)
+		im.editor.pasteContacts(p.Cells)
+		im.editor.markChanged()
+	case asRows:
 		im.editor.buffer.Tab = contentTab
 		im.editor.pasteRows(cmp.Or(p.Cells, p.Text))
 		im.preview.showTab(contentTab)
 		im.editor.markChanged()
-	default:
-		im.pasteTableOrPost(p)
+	case asContent:
+		im.pasteContent(p)
 	}
 }
 
-// pasteTableOrPost takes copied cells as a table, or else copied text as a notice's title and text.
-func (im *importer) pasteTableOrPost(p Pasted) {
+// pasteContent takes copied cells as a table, or else copied text as a notice, or says why it cannot.
+func (im *importer) pasteContent(p Pasted) {
 	if listtext.IsBulleted(p.Cells) { // the tabs in Word's lists do not separate cells
 		p = Pasted{Text: p.Cells}
 	}
-
-	isTaken := im.pasteCells(p.Cells)
-	if !isTaken {
-		isTaken = im.pastePost(cmp.Or(p.Text, p.Cells))
+	if im.pasteCells(p.Cells) != pasteRefused {
+		return
+	}
+	if im.pastePost(cmp.Or(p.Text, p.Cells)) != pasteRefused {
+		return
 	}
 
 	switch {
-	case isTaken:
 	case !utf8.ValidString(p.Text):
 		im.route.nav.Warn(phrase.T("pasted.no_text"))
 	case strings.TrimSpace(p.Text) != "" && im.route.nav.Contains(pageEdit):

@@ -1,11 +1,10 @@
 package content
 
 import (
-	"cmp"
-	"regexp"
-	"strings"
+	"slices"
 	"unicode/utf8"
 
+	"okienko/apps/admin/flow/listtext"
 	"okienko/apps/admin/flow/pastetext"
 	"okienko/internal/sheets/table"
 	"okienko/internal/text/phrase"
@@ -13,137 +12,121 @@ import (
 	"okienko/office/signage"
 )
 
-// Cells that are pasted from a spreadsheet become a table. If their rows are dated events, this file
-// offers to show them as a programme. It also handles pasted opening hours.
+// Cells that are copied from a spreadsheet or from Word arrive as lines with tabs. They are read as
+// a dropped file is, and become a table. If their rows are dated events, the form offers to show
+// them as a programme, which is a list of events, and then to show them as a table again.
+
+// pasteCells puts copied cells into the edited item, or into a new one if that cannot take a table.
+func (im *importer) pasteCells(text string) pasteOutcome {
+	book, _ := table.OpenIn([]byte(text), im.office.plan.Language)
+	found, err := book.Table(nil, signage.Reading{})
+	if err != nil || len(im.office.writableUnits()) == 0 {
+		return pasteRefused
+	}
+
+	ed := im.editor
+	lines := tidyLines(listtext.NormalizePasted(text))
+	isOnList := !im.route.nav.Contains(pageEdit)
+	if (isOnList || im.hasEmptyNotice()) && fitsOnlyNotice(lines, found) {
+		return pasteRefused
+	}
+
+	previous := ed.buffer.Item
+	*ed.buffer = ed.buffer.clone()
+	if isOnList || !ed.buffer.accepts(ImportedFile{Kind: signage.Table}) {
+		ed.beginItem(signage.Notice)
+	}
+
+	outcome := pasteInField
+	if im.hasEmptyNotice() {
+		outcome = pasteProposed
+		record := ed.beginRecord(lines)
+		record.cells = book
+		ed.setKind(signage.Table)
+		im.takeCells(book, lines)
+		ed.finishRecord(record)
+	} else {
+		im.takeCells(book, lines)
+	}
+
+	ed.markChanged()
+	ed.focusEmptyTitle()
+	im.route.nav.Inform(ed.waitingText([]signage.ItemID{previous}))
+	return outcome
+}
+
+func (im *importer) hasEmptyNotice() bool { return im.editor.buffer.isBareNotice() && im.awaitsPost() }
+
+// fitsOnlyNotice reports whether a table would lose some of the words around its cells, while a
+// notice can hold all the lines.
+func fitsOnlyNotice(lines string, found table.Table) bool {
+	losesLines := slices.ContainsFunc(found.Notes, func(n signage.Note) bool { return n.Key == table.NoteLines })
+	return losesLines && utf8.RuneCountInString(lines) <= signage.MaxLongText
+}
+
+// takeCells reads pasted cells into the edited item. A file's heading would become the item's title,
+// unless the item has its own. A paste never fills the title, so its heading stays in the text.
+func (im *importer) takeCells(book table.Workbook, lines string) {
+	f := ImportedFile{Kind: signage.Table, Book: book}
+	if title := im.editor.shownTitle(); title == "" || title == im.editor.buffer.file.found.Title {
+		f.pastedLines = lines
+	}
+	im.takeFile(f)
+}
 
 // otherReading returns a button that turns the table made of pasted cells into a programme, or the
-// reverse. It returns nil once the user has edited the rows, since those changes would be lost.
-//
-// p records the paste: p.result is what the form said straight after it, and shown is what the form
-// says now. Any difference between them is the user's own edit.
-func (pb *editorPages) otherReading(p proposal, shown formText) []screen.Item {
+// reverse. It returns nil if that would lose something that the user has written since the paste.
+func (pb *editorPages) otherReading(p pasteRecord) []screen.Item {
 	ed := pb.editor
-	book := ed.buffer.pastedCells
-	if len(book) == 0 || shown.lines == "" || shown.lines != p.result.lines {
+	shown := ed.formText()
+	if len(p.cells) == 0 || shown.rows == "" || shown.rows != p.result.rows {
 		return nil
 	}
 
 	if ed.buffer.Edition.Content.Kind == signage.Events {
-		return []screen.Item{pb.Button("as_table", phrase.T("cells.as_table"), func() {
-			ed.dropReading(p, shown)
-			pb.importer.takeCells(book, p.pasted)
-			ed.recordOffer(p, shown)
-		})}
+		return pb.fields.offer("as_table", phrase.T("cells.as_table"), p, func() {
+			ed.dropReading(p)
+			ed.setKind(signage.Table)
+			pb.importer.takeCells(p.cells, p.text)
+		})
 	}
 
-	list, found := pastetext.ProgrammeOfCells(p.pasted, ed.listBox().programme)
-	if !found || shown.text != p.result.text || shown.extras != p.result.extras {
+	list, found := pastetext.ProgrammeOfCells(p.text, ed.listBox().programme)
+	if !found || shown != p.result {
 		return nil
 	}
-	return []screen.Item{pb.Button("as_events", phrase.T("cells.as_events"), func() {
-		ed.dropReading(p, shown)
-		ed.takeList(list, signage.Events, ed.formText().title != "")
-		ed.recordOffer(p, shown)
-	})}
-}
-
-// dropReading removes what a paste has put into the edited item, and leaves the user's own title
-// and text.
-func (ed *editor) dropReading(p proposal, shown formText) {
-	ed.listBox().set("")
-	delete(ed.buffer.Typed, ed.listBox().id())
-	ed.buffer.Lines = nil
-	ed.returnToKind(signage.Notice)
-
-	title, text := ed.textFields()
-	if shown.title == p.result.title {
-		ed.buffer.write(title, p.title)
+	if heading, rest, _ := pastetext.CutFirstLine(list.Text); heading == ed.shownTitle() {
+		list.Text = rest
 	}
-	if shown.text == p.result.text {
-		ed.buffer.write(text, "")
+	return pb.fields.offer("as_events", phrase.T("cells.as_events"), p, func() {
+		ed.dropReading(p)
+		ed.takeProposal(pastetext.Proposal{Kind: signage.Events, Text: list.Text, Rows: list.Lines})
+	})
+}
+
+// dropReading makes the edited item a notice again, without the rows and the text of a paste. A text
+// that the user has changed stays.
+func (it editedItem) dropReading(p pasteRecord) {
+	if it.shownText() == p.result.text {
+		it.writeText("")
 	}
+	it.listBox().clear()
+	it.returnToKind(signage.Notice)
 }
 
-// takeCells makes a table of an empty notice.
-func (im *importer) takeCells(book table.Workbook, pasted string) {
-	im.editor.setKind(signage.Table)
-	im.takeFile(ImportedFile{Kind: signage.Table, Book: book})
-	im.editor.uncutParagraph(pasted)
-	im.editor.focusEmptyTitle()
-}
-
-// cutMarks matches the punctuation that package table drops where it cuts a title, such as ", ".
-var cutMarks = regexp.MustCompile(`^[,;:.\s]*`)
-
-// uncutParagraph handles a long paragraph above pasted cells. Package table cuts a title from it,
-// with "…" on both sides of the cut. A paragraph is no headline, so it goes whole into the text.
-func (ed *editor) uncutParagraph(pasted string) {
-	found := &ed.buffer.file.found
-	shown := ed.formText()
-	beginning, isCut := strings.CutSuffix(found.Title, "…")
-	at := strings.Index(pasted, beginning)
-	if !isCut || at < 0 || shown.title != found.Title {
-		return
-	}
-
-	// The rest of the cut paragraph is the text's first line. The paragraph is put together again,
-	// with the punctuation that was dropped at the cut.
-	leftOver, _, _ := strings.Cut(shown.text, "\n")
-	gap := strings.ReplaceAll(cutMarks.FindString(pasted[at+len(beginning):]), "\n", " ")
-	paragraph := beginning + gap + strings.TrimPrefix(leftOver, "…")
-	text := strings.Replace(shown.text, leftOver, paragraph, 1)
-	if !strings.HasPrefix(leftOver, "…") || utf8.RuneCountInString(text) > signage.MaxText {
-		return
-	}
-
-	// The file's record changes too, or another reading of the cells would take this text for the
-	// user's own.
-	found.Title = ""
-	found.Text = strings.Replace(found.Text, leftOver, paragraph, 1)
-	c := &ed.buffer.Edition.Content
-	*ed.mainText(&c.Title) = ""
-	*ed.mainText(&c.Text) = text
-}
-
-// hoursIn finds a table of opening hours in a text. Only the user knows whose hours they are, so
-// the default title does not say.
-func (ed *editor) hoursIn(text string, hasTitle bool) (pastetext.List, bool) {
-	list, found := pastetext.FindHours(text)
-	if !hasTitle {
-		list.Title = cmp.Or(list.Title, localizeFor(&ed.buffer.Edition.Content, phrase.T("cells.hours_title")))
-	}
-	return list, found
-}
-
-// hoursErrorKey is the catalogue key of the error that holdHours sets.
-const hoursErrorKey = "cells.hours_from_calendar"
-
-// holdHours keeps hours that were pasted into an item of opening hours in the form, but off the
-// slide, where they would appear beside the calendar's hours. It stores them as rejected input,
-// which the field shows with an error and the item does not contain.
-func (ed *editor) holdHours(pasted string) {
-	w := &ed.buffer
-	title, text := ed.textFields()
-	w.write(title, cmp.Or(w.fieldText(title), localizeFor(&w.Edition.Content, kindName(signage.Hours))))
-	w.Typed[text.id] = TypedText{pasted, phrase.T(hoursErrorKey), w.Position}
-	ed.markChanged()
-}
-
-// heldHoursOffer offers a table for hours that are not those of the calendar, such as a club's.
+// heldHoursOffer offers a table for hours that were pasted into the item of opening hours, which has
+// rejected them. They may be other hours than the calendar's, such as a club's.
 func (pb *editorPages) heldHoursOffer() []screen.Item {
-	ed := pb.editor
-	held := ed.buffer.Typed["text"]
-	if held.Error.Key != hoursErrorKey {
+	held := pb.editor.buffer.Typed["text"]
+	if held.Error.Empty() {
 		return nil
 	}
-	list, found := ed.hoursIn(held.Text, true /* hasTitle */)
+	hours, found := pastetext.FindHours(held.Text)
 	if !found {
 		return nil
 	}
 	return []screen.Item{pb.Button("as_table", phrase.T("cells.as_table"), func() {
-		isGivenTitle := ed.formText().title == localizeFor(&ed.buffer.Edition.Content, kindName(signage.Hours))
-		keepsTitle := list.Title == "" || !isGivenTitle
-		ed.takeList(list, signage.Table, keepsTitle)
-		ed.markChanged()
+		pb.editor.takeProposal(pastetext.Proposal{Kind: signage.Table, Text: hours.Text, Rows: hours.Lines})
+		pb.editor.markChanged()
 	})}
 }

@@ -38,10 +38,12 @@ func TestCellsStayATableUnlessAProgrammeIsChosen(t *testing.T) {
 		"as_events as_table": {signage.Table, 0, 3},
 	} {
 		w := pastingCells(t, "Luty w GOK\n"+programmeCells)
+		w.Press("first_line")
 		w.Press(strings.Fields(presses)...)
 		w.Press("publish")
 		c := w.Item("Luty w GOK").Live.Content
 		equal(t, presses, []any{c.Kind, len(c.Data.Events), len(c.Data.Table.Rows)}, want)
+		equal(t, "the text beside the title", c.Text.PL, "")
 	}
 }
 
@@ -52,24 +54,25 @@ func TestOnlyCellsOfComingEventsAreOfferedAsAProgramme(t *testing.T) {
 	}
 }
 
-func TestATitlePastedAboveRowsHasNoWayBack(t *testing.T) {
+func TestTheWayBackFromCellsKeepsHerTitle(t *testing.T) {
 	w := pastingCells(t, feeCells)
-	equal(t, "the way back from the cells", w.HasControl("as_pasted"), true)
 	w.Clipboard = content.Pasted{Text: "Cennik wynajmu sal"}
 	w.Type("title", "Cennik wynajmu sal")
-	equal(t, "the way back, and the title", []any{w.HasControl("as_pasted"), fieldValue(w, "title")}, []any{false, "Cennik wynajmu sal"})
+	w.Press("as_pasted")
+	equal(t, "title and text", shownIn(w, "title", "text"), []string{"Cennik wynajmu sal", "Usługa; Cena\nSala; 100 zł\nRzutnik; 20 zł"})
 }
 
 func TestPastedHoursBecomeATable(t *testing.T) {
 	for text, want := range map[string][]any{
-		weekHours: {"Godziny", 5},
+		weekHours: {"", 5},
 		"Biblioteka\npon. - pt. 8-16\nsobota 9-13":  {"Biblioteka", 2},
-		"Kasa: 8.00 - 14.00\nCzytelnia: 9:00–17:00": {"Godziny", 2},
+		"Kasa: 8.00 - 14.00\nCzytelnia: 9:00–17:00": {"", 2},
 	} {
 		w := pasting(t, signage.Notice, "title", text)
+		w.Type("title", "Godziny")
 		w.Press("publish", "end_week")
 		c := w.State.Signage.Items[0].Live.Content
-		equal(t, text, []any{c.MainTitle(), len(c.Data.Table.Rows)}, want)
+		equal(t, text, []any{c.Text.PL, len(c.Data.Table.Rows)}, want)
 	}
 }
 

@@ -11,7 +11,7 @@ const cashDeskHours = "\nData\tGodziny\n27 listopada\t8.00 - 12.00\n4 grudnia\t8
 
 func TestATableIsNotEndedBeforeItsDates(t *testing.T) {
 	for footnote, lastDay := range map[string]int{"": 11, "\n* Dodatkowy dyżur 18 grudnia.": 18} {
-		w := pasting(t, signage.Notice, "text", "Kasa po 25 listopada"+cashDeskHours+footnote)
+		w := pastingHeaded(t, signage.Notice, "text", "Kasa po 25 listopada"+cashDeskHours+footnote)
 		w.Press("publish")
 		equal(t, "answers", endOffers(w), []string{"end_date0", "end_month"})
 		w.Press("end_date0")
@@ -22,7 +22,7 @@ func TestATableIsNotEndedBeforeItsDates(t *testing.T) {
 func TestCellsAmongLongParagraphsLoseNoWord(t *testing.T) {
 	remark := "\nKasa przyjmuje wtedy tylko wpłaty gotówką, ponieważ terminal będzie w naprawie."
 	for remarks, want := range map[int]signage.Kind{1: signage.Table, 9: signage.Notice} {
-		w := pasting(t, signage.Notice, "text", "Kasa w grudniu"+cashDeskHours+strings.Repeat(remark, remarks)+"\nDziękujemy za cierpliwość.")
+		w := pastingHeaded(t, signage.Notice, "text", "Kasa w grudniu"+cashDeskHours+strings.Repeat(remark, remarks)+"\nDziękujemy za cierpliwość.")
 		w.Press("publish", "end_date0")
 		c := w.State.Signage.Items[0].Live.Content
 		equal(t, "the kind", c.Kind, want)
@@ -32,7 +32,7 @@ func TestCellsAmongLongParagraphsLoseNoWord(t *testing.T) {
 
 func TestABusTimeLeavesTheShortAnswers(t *testing.T) {
 	for _, isText := range []bool{false, true} {
-		w := pasting(t, signage.Notice, "text", "Dowóz\n"+pastedCells)
+		w := pastingHeaded(t, signage.Notice, "text", "Dowóz\n"+pastedCells)
 		if isText {
 			keepAsPasted(w)
 		}
@@ -63,7 +63,7 @@ func TestAClosureDoesNotTakeARangeForOneOfItsDays(t *testing.T) {
 }
 
 func TestOneButtonLeavesOutTheDateOfPosting(t *testing.T) {
-	w := pasting(t, signage.Notice, "text", "Zbiórka opon\n20.11.2026\nZbiórka opon\nOpony przyjmuje PSZOK.")
+	w := pastingHeaded(t, signage.Notice, "text", "Zbiórka opon\n20.11.2026\nZbiórka opon\nOpony przyjmuje PSZOK.")
 	equal(t, "before", fieldValue(w, "text"), "20.11.2026\nZbiórka opon\nOpony przyjmuje PSZOK.")
 	w.Press("pasted_frame")
 	equal(t, "after", shownIn(w, "title", "text"), []string{"Zbiórka opon", "Opony przyjmuje PSZOK."})

@@ -14,7 +14,7 @@ func TestOneButtonLeavesOutTheFrameOfAMail(t *testing.T) {
 	w.Clipboard.Text = mail
 	w.Press("new")
 	w.Press("paste")
-	w.Press("pasted_frame")
+	w.Press("pasted_frame", "first_line")
 	c := w.Draws[len(w.Draws)-1].Slide.Content
 	equal(t, "title and text", []string{c.Title.PL, c.Text.PL}, []string{"Zbiórka opon", "Opony przyjmuje PSZOK."})
 	equal(t, "offered again", w.HasControl("pasted_frame"), false)
@@ -35,6 +35,7 @@ func TestPublishingAsksOnlyAboutTheFrameOfAMail(t *testing.T) {
 		{"Szanowni Państwo,\n" + notice + "\nZ poważaniem\nWójt Gminy Marek Lis", []string{"publish", "end_date0"}, true},
 	} {
 		w := pasting(t, signage.Notice, "text", c.pasted)
+		w.Type("title", "Opony")
 		w.Press(c.steps...)
 		equal(t, c.pasted, strings.Contains(w.State.Signage.Items[0].Live.Content.Text.PL, "Marek"), c.hasSender)
 	}
@@ -48,29 +49,29 @@ func TestALinkAloneOnItsLineIsLeftToTheCode(t *testing.T) {
 		w := as(t, contenttest.Editor)
 		w.Clipboard.Text = pasted
 		w.Press("new")
-		w.Press("paste")
+		w.Press("paste", "first_line")
 		c := w.Draws[len(w.Draws)-1].Slide.Content
 		equal(t, pasted, []string{c.Text.PL, c.Link}, []string{want, "https://gok.example/bal"})
 	}
 }
 
-func TestAMailedOutageWithoutAHeadlineIsNamedAfterItsTopic(t *testing.T) {
+func TestAMailedOutageLosesItsFrameAndWaitsForATitle(t *testing.T) {
 	const notice = "UWAGA!!! W dniu 06.10.2027 r. (środa) w godz. 8.00-14.00 nastąpi przerwa w dostawie wody w m. Dąbrówka, ul. Polna i Leśna."
 	w := pasting(t, signage.Notice, "text", "Dzień dobry, proszę o zamieszczenie:\n"+notice+"\nPozdrawiam, Jan Wrona, ZGK")
 	w.Press("pasted_look", "pasted_frame")
 	c := w.Draws[len(w.Draws)-1].Slide.Content
-	equal(t, "title and text", []string{c.Title.PL, c.Text.PL}, []string{"Brak wody", notice})
+	equal(t, "title and text", []string{c.Title.PL, c.Text.PL}, []string{"", notice})
 }
 
 func TestOneButtonTidiesAPost(t *testing.T) {
 	const post = "📚 Kochani Czytelnicy! 📚 Spotkanie autorskie z Martą Zielińską 😍 Już 15 października 2027 o 17:30\nCzytelnia, ul. Szkolna 4. " +
 		"Zapisy 👉 https://biblioteka.example/zapisy #biblioteka #czytamy"
 	w := pasting(t, signage.Notice, "text", post)
-	w.Press("pasted_frame", "publish", "end_date0")
+	w.Press("pasted_frame", "first_line", "publish", "end_date0")
 	equal(t, "text", w.Item("Spotkanie autorskie z Martą Zielińską").Live.Content.Text.PL, "Czytelnia, ul. Szkolna 4. Zapisy biblioteka.example")
 
 	w = pasting(t, signage.Notice, "text", post)
-	w.Press("pasted_frame", "as_pasted")
+	w.Press("pasted_frame", "first_line", "as_pasted")
 	text := w.Draws[len(w.Draws)-1].Slide.Content.Text.PL
 	equal(t, text, strings.HasPrefix(text, "Kochani") && strings.HasSuffix(text, "#czytamy"), true)
 }

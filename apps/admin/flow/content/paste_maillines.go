@@ -13,7 +13,7 @@ import (
 
 // Every paste leaves out a mail's headers and quoted lines. The form says so, and offers the text
 // as it was pasted until the user changes it. For a whole post, that offer is part of its
-// [proposal]. For a paste into one field, it is a mailCut.
+// [pasteRecord]. For a paste into one field, it is a mailCut.
 
 // mailCut records a paste into a field that has left out a mail's lines.
 type mailCut struct {
@@ -32,45 +32,23 @@ func withoutMailLines(text string) (string, bool) {
 	return text, false
 }
 
-// pastePost puts copied text into the edited item or, on the list, into a new notice. It reports
-// whether it could.
-func (im *importer) pastePost(text string) bool {
-	text = plaintext.Decode(text)
-	notice, isCut := withoutMailLines(text)
-	w := &im.editor.buffer
-	earlier := w.pasted
-	if isTaken := im.pasteNotice(notice); !isTaken || !isCut {
-		return isTaken
-	}
-
-	whole := listtext.NormalizePasted(plaintext.Unstyled(lineEnds.Replace(text)))
-	whole = tidyLines(pastetext.WithoutEmoji(whole))
-	if w.pasted != nil && w.pasted != earlier {
-		p := *w.pasted
-		p.wholeMail = whole
-		w.pasted = &p
-	} else { // the paste has filled a field of an existing item
-		im.editor.recordMailCut(cmp.Or(im.editor.listBox().id(), "text"), whole)
-	}
-	return true
-}
-
 // pasteRows adds pasted lines to the edited item's programme or table.
-func (ed *editor) pasteRows(pasted string) {
-	box := ed.listBox()
+func (it editedItem) pasteRows(pasted string) {
+	box := it.listBox()
 	whole := strings.TrimSpace(box.text() + "\n" + listtext.NormalizePasted(pasted))
 	rows, isCut := withoutMailLines(pasted)
 	box.paste(rows)
 	if isCut {
-		ed.recordMailCut(box.id(), whole)
+		it.recordMailCut(box.id(), whole)
 	}
 }
 
-// cutMailLines returns a field's new text without a mail's lines in the part that was pasted, and
-// reports whether there were any. A typed line stays, and so does a text that is being put back.
-func (w *EditBuffer) cutMailLines(before, after string) (string, bool) {
+// withoutNewMailLines returns a field's new text without a mail's lines in the part that was pasted,
+// and reports whether there were any. A typed line stays, and so does the text of the last cut, which
+// may be nil, when it is put back.
+func (last *mailCut) withoutNewMailLines(before, after string) (string, bool) {
 	head, pasted, tail := insertion([]rune(before), []rune(after))
-	isPutBack := w.mailCut != nil && before == w.mailCut.result && after == w.mailCut.whole
+	isPutBack := last != nil && before == last.result && after == last.whole
 	if isPutBack || !strings.Contains(strings.TrimSpace(pasted), "\n") {
 		return after, false
 	}
@@ -92,23 +70,38 @@ func (w *EditBuffer) cutMailLines(before, after string) (string, bool) {
 	return head + leadingBreaks + notice + trailingBreaks + tail, true
 }
 
+// recordWholeMail notes the way back to a mail that has just been pasted without some of its lines.
+func (it editedItem) recordWholeMail(mail string, outcome pasteOutcome) {
+	whole := listtext.NormalizePasted(plaintext.Unstyled(lineEnds.Replace(mail)))
+	whole = tidyLines(pastetext.WithoutEmoji(whole))
+
+	switch outcome {
+	case pasteProposed:
+		p := *it.buffer.pasted
+		p.wholeMail = whole
+		it.buffer.pasted = &p
+	case pasteInField:
+		it.recordMailCut(cmp.Or(it.listBox().id(), "text"), whole)
+	}
+}
+
 // recordMailCut notes the way back from a field's present text to the whole paste.
-func (ed *editor) recordMailCut(field, whole string) {
-	w := &ed.buffer
-	w.mailCut = &mailCut{field: field, position: w.Position, whole: whole, result: ed.cutField(field)}
+func (it editedItem) recordMailCut(field, whole string) {
+	w := it.buffer
+	w.mailCut = &mailCut{field: field, position: w.Position, whole: whole, result: it.cutField(field)}
 }
 
 // cutField returns the present text of a field that has been pasted into.
-func (ed *editor) cutField(id string) string {
-	if box := ed.listBox(); id == box.id() {
+func (it editedItem) cutField(id string) string {
+	if box := it.listBox(); id == box.id() {
 		return box.text()
 	}
-	return ed.buffer.Typed[id].Text
+	return it.buffer.Typed[id].Text
 }
 
 // mailCutNote offers the whole paste while its field is on the page, and is unchanged.
 func (pb *formFields) mailCutNote() {
-	w := &pb.editor.buffer
+	w := pb.editor.buffer
 	cut := w.mailCut
 	if cut == nil || pb.editor.cutField(cut.field) != cut.result {
 		return

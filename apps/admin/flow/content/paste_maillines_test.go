@@ -21,6 +21,7 @@ func TestAPastedMailLosesItsHeaderAndQuotation(t *testing.T) {
 	onList.Press("paste")
 
 	for _, w := range []*window{onList, pasting(t, signage.Notice, "title", mail), pasting(t, signage.Notice, "text", mail)} {
+		w.Press("first_line")
 		c := enlargedPage(w).Content
 		equal(t, "title, text and link", []string{c.Title.PL, c.Text.PL, c.Link}, []string{"Zbiórka opon", "Opony przyjmuje PSZOK.", ""})
 		w.WantText("Pominięto nagłówki maila")

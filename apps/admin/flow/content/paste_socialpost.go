@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"okienko/apps/admin/flow/pastetext"
 	"okienko/office/signage"
@@ -30,38 +31,52 @@ var (
 	tracker = regexp.MustCompile(`^(utm_\w+|fbclid|gclid|igshid|igsh|mibextid|__cft__[^=]*|__tn__)=`)
 )
 
-// takePasted returns a field's new text with the pasted part tidied. The first pasted link becomes
-// the item's QR code if it has none. Single keys change nothing, so an address can still be typed.
-func (im *importer) takePasted(before, after string) string {
+// takePasted returns the new text of the text's field, with the pasted part tidied. The first pasted
+// link becomes the item's QR code if it has none.
+func (w *EditBuffer) takePasted(before, after string) string {
+	c := &w.Edition.Content
+	wantsLink := c.Link == "" && w.Typed["link"].Text == ""
+	text, link := tidiedPaste(before, after, wantsLink)
+	if link != "" {
+		c.Link = link
+		delete(w.Typed, "link")
+	}
+	return text
+}
+
+// tidiedPaste tidies what a field has gained between before and after. If wantsLink is true, it also
+// takes out the first link. Single keys change nothing, so an address can still be typed.
+func tidiedPaste(before, after string, wantsLink bool) (text, link string) {
 	head, pasted, tail := insertion([]rune(before), []rune(after))
-	c := &im.editor.buffer.Edition.Content
 
-	site := ""
-	pasted = linkInText.ReplaceAllStringFunc(pastetext.WithoutEmoji(pasted), func(link string) string {
-		link = withoutTrackers(link)
-		address := withScheme(link)
-		parsed, err := url.Parse(address)
-		hasLink := c.Link != "" || im.editor.buffer.Typed["link"].Text != ""
-		if err != nil || hasLink || !webAddress.MatchString(address) {
-			return link
+	var linkedSite string
+	pasted = linkInText.ReplaceAllStringFunc(pastetext.WithoutEmoji(pasted), func(found string) string {
+		found = withoutTrackers(found)
+		site, isValid := siteOf(withScheme(found))
+		if !wantsLink || link != "" || !isValid {
+			return found
 		}
-
-		problem := setText(&c.Link, address, signage.MaxLink)
-		if !problem.Empty() {
-			return link
-		}
-		delete(im.editor.buffer.Typed, "link")
-		site = strings.TrimPrefix(parsed.Hostname(), "www.")
+		link, linkedSite = withScheme(found), site
 		return site // the site's name stays in the text, so that the sentence is whole
 	})
 
 	if strings.Contains(pasted, "\n") {
 		pasted = hashtags.ReplaceAllString(pasted, "")
 	}
-	if site != "" && head == "" && tail == "" {
-		return withoutLoneSite(pasted, site)
+	if link != "" && head == "" && tail == "" {
+		return withoutLoneSite(pasted, linkedSite), link
 	}
-	return head + pasted + tail
+	return head + pasted + tail, link
+}
+
+// siteOf returns the name of an address's site, such as "example.org". It returns false if the
+// address cannot be an item's link.
+func siteOf(address string) (string, bool) {
+	parsed, err := url.Parse(address)
+	if err != nil || !webAddress.MatchString(address) || utf8.RuneCountInString(address) > signage.MaxLink {
+		return "", false
+	}
+	return strings.TrimPrefix(parsed.Hostname(), "www."), true
 }
 
 // withoutLoneSite drops a line that only names the QR code's site, which the slide prints anyway.

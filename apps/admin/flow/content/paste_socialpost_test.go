@@ -27,7 +27,7 @@ func TestWhatIsTypedKeyByKeyStays(t *testing.T) {
 	equal(t, "text and link", []string{c.Text.PL, c.Link}, []string{text, ""})
 }
 
-func TestAWholePostBecomesTitleAndTextWhereverItIsPasted(t *testing.T) {
+func TestAWholePostIsTidiedWhereverItIsPasted(t *testing.T) {
 	const post = "🎉 Bal karnawałowy 🎉\r\n\r\nZapraszamy!\r\nZapisy: https://gok.example/bal\r\n#gok"
 	for _, where := range []string{"list", "button", "title"} {
 		w := as(t, contenttest.Editor)
@@ -40,7 +40,7 @@ func TestAWholePostBecomesTitleAndTextWhereverItIsPasted(t *testing.T) {
 		} else {
 			w.Press("paste")
 		}
-		w.Press("publish")
+		w.Press("first_line", "publish")
 		c := w.Item("Bal karnawałowy").Live.Content
 		equal(t, where, []string{c.Text.PL, c.Link}, []string{"Zapraszamy!\nZapisy: gok.example", "https://gok.example/bal"})
 	}

@@ -34,6 +34,14 @@ func pasting(t *testing.T, k signage.Kind, field, text string) *window {
 	return w
 }
 
+// pastingHeaded is like pasting for a text whose first line the user then takes as the title.
+func pastingHeaded(t *testing.T, k signage.Kind, field, text string) *window {
+	t.Helper()
+	w := pasting(t, k, field, text)
+	w.Press("first_line")
+	return w
+}
+
 // keepAsPasted goes back to the whole pasted text, which has no title, and types one.
 func keepAsPasted(w *window) {
 	w.Press("as_pasted")
@@ -52,7 +60,7 @@ func fieldValue(w *window, id string) string {
 func TestPastedDatedLinesBecomeAProgramme(t *testing.T) {
 	for _, k := range []signage.Kind{signage.Notice, signage.Events} {
 		for _, field := range []string{"title", "text"} {
-			w := pasting(t, k, field, "Grudzień w GOK\n"+pastedProgramme+"\nWstęp wolny.")
+			w := pastingHeaded(t, k, field, "Grudzień w GOK\n"+pastedProgramme+"\nWstęp wolny.")
 			w.Press("publish")
 			c := w.Item("Grudzień w GOK").Live.Content
 			equal(t, string(k)+" "+field, []any{c.Kind, len(c.Data.Events), c.Text.PL}, []any{signage.Events, 3, "Wstęp wolny."})
@@ -80,7 +88,7 @@ func TestTheWayBackNeverUndoesHerOwnWords(t *testing.T) {
 }
 
 func TestAPastedOutageTakesItsLookAndDate(t *testing.T) {
-	w := pasting(t, signage.Notice, "title", "Brak wody w Łazach\nPrace zaplanowano na 25 listopada.")
+	w := pastingHeaded(t, signage.Notice, "title", "Brak wody w Łazach\nPrace zaplanowano na 25 listopada.")
 	w.Press("pasted_look", "publish")
 	e := w.Item("Brak wody w Łazach").Live
 	equal(t, "look and date", []any{e.Content.Kind, e.Content.Topic, e.Content.Until, e.Schedule.Until}, []any{signage.Outage, signage.Water, onNovember(26, 0), onNovember(26, 0)})
@@ -88,7 +96,7 @@ func TestAPastedOutageTakesItsLookAndDate(t *testing.T) {
 
 func TestAPastedWarningKeepsItsLevelAndHours(t *testing.T) {
 	for k, offers := range map[signage.Kind][]string{signage.Notice: {"pasted_look", "publish"}, signage.Warnings: {"publish", "start_yes"}} {
-		w := pasting(t, k, "title", pastedWarning)
+		w := pastingHeaded(t, k, "title", pastedWarning)
 		w.Press(offers...)
 		got := w.Item("Silny wiatr").Live.Content.Data.Warnings[0]
 		equal(t, string(k), []any{got.Title.PL, got.Level, got.From, got.Until}, []any{"Silny wiatr", signage.Orange, onNovember(23, 18), onNovember(24, 6)})
@@ -107,30 +115,59 @@ func TestAPastedDateEndsNothingUntilItIsTaken(t *testing.T) {
 }
 
 func TestATakenDateIsNotSaidTwice(t *testing.T) {
-	w := pasting(t, signage.Notice, "title", "Zebranie wiejskie\n26\u00a0listopada, godz. 18.00")
+	w := pastingHeaded(t, signage.Notice, "title", "Zebranie wiejskie\n26\u00a0listopada, godz. 18.00")
 	w.Press("publish", "end_date0")
 	c := w.Item("Zebranie wiejskie").Live.Content
 	equal(t, "date and text", []any{c.At, c.Text.PL}, []any{onNovember(26, 18), ""})
 }
 
-func TestATextWithoutAHeadlineWaitsForOneWithTheCursorInTheTitle(t *testing.T) {
-	text := "OGŁOSZENIE\nZgodnie z uchwałą" + strings.Repeat(" oraz jej załącznikiem", 8) + " zmieniają się stawki."
-	for _, field := range []string{"title", "text"} {
-		w := pasting(t, signage.Notice, field, "")
-		before := w.Model.Page().Name
-		w.Clipboard.Text = text
-		w.Type(field, text)
-		equal(t, "title and text", shownIn(w, "title", "text"), []string{"", text})
-		equal(t, "the focus, applied anew", []any{w.Model.Page().Focus, w.Model.Page().Name != before}, []any{"title", true})
+func TestAPasteLeavesTheTitleEmptyWithTheCursorInIt(t *testing.T) {
+	for _, c := range []struct {
+		kind   signage.Kind
+		text   string
+		offers []string
+	}{
+		{signage.Notice, "WÓJT GMINY LIPOWO\nogłasza nabór wniosków.", nil},
+		{signage.Notice, pastedProgramme, nil},
+		{signage.Notice, "Dowóz\n" + pastedCells, nil},
+		{signage.Notice, weekHours, nil},
+		{signage.Notice, pastedOutage, []string{"pasted_look"}},
+		{signage.Notice, pastedWarning, []string{"pasted_look"}},
+		{signage.Outage, pastedOutage, nil},
+		{signage.Warnings, pastedWarning, nil},
+		{signage.Events, pastedProgramme, nil},
+	} {
+		for _, field := range []string{"title", "text"} {
+			w := pasting(t, c.kind, field, c.text)
+			w.Press(c.offers...)
+			equal(t, c.text+" in "+field, []string{fieldValue(w, "title"), w.Model.Page().Focus}, []string{"", "title"})
 
-		w.Press("publish")
-		equal(t, "items without a title", len(w.State.Signage.Items), 0)
-
-		w.Type("title", "Nowe stawki")
-		w.Press("publish", "end_week")
-		c := w.Item("Nowe stawki").Live.Content
-		equal(t, "published", []any{c.Text.PL, c.Untitled}, []any{text, false})
+			w.Press("publish")
+			w.WantText("Wpisz tytuł.")
+		}
 	}
+}
+
+func TestOneButtonMovesTheFirstLineIntoTheTitle(t *testing.T) {
+	const text = "Zbiórka opon.\nOpony przyjmuje PSZOK."
+	w := pasting(t, signage.Notice, "text", text)
+	equal(t, "as pasted", fieldValue(w, "text"), text)
+
+	w.Press("first_line")
+	equal(t, "title and text", shownIn(w, "title", "text"), []string{"Zbiórka opon", "Opony przyjmuje PSZOK."})
+	equal(t, "offered again", w.HasControl("first_line"), false)
+
+	w.Press("as_pasted")
+	equal(t, "after going back", shownIn(w, "title", "text"), []string{"", text})
+
+	w = pasting(t, signage.Notice, "text", strings.Repeat("Stawki się zmieniają. ", 8)+"\nWójt")
+	equal(t, "offered for a paragraph", w.HasControl("first_line"), false)
+}
+
+func TestATitleThatIsPastedAloneStaysTheTitle(t *testing.T) {
+	w := pasting(t, signage.Notice, "title", "Brak wody w Łazach")
+	w.Press("pasted_look")
+	equal(t, "title and text", shownIn(w, "title", "text"), []string{"Brak wody w Łazach", ""})
 }
 
 func TestHerOwnTitleStaysAboveAPastedText(t *testing.T) {
@@ -143,7 +180,7 @@ func TestHerOwnTitleStaysAboveAPastedText(t *testing.T) {
 }
 
 func TestRowsPastedIntoATablesTitleBecomeItsRows(t *testing.T) {
-	w := pasting(t, signage.Table, "title", "Cennik\nBilet; Cena\nNormalny; 20 zł\nUlgowy; 12 zł")
+	w := pastingHeaded(t, signage.Table, "title", "Cennik\nBilet; Cena\nNormalny; 20 zł\nUlgowy; 12 zł")
 	w.Press("publish", "end_week")
 	equal(t, "rows", len(w.Item("Cennik").Live.Content.Data.Table.Rows), 2)
 }
@@ -155,7 +192,7 @@ func TestWhatCannotBeReadStaysInTheFormWithItsCause(t *testing.T) {
 		w.WantText("Dzień tygodnia nie pasuje", "piątek 19.12 Jarmark", "15.12, 12:00 Teatrzyk")
 	}
 	long := strings.Repeat("Kasa jest nieczynna. ", 200)
-	w := pasting(t, signage.Notice, "text", "Kasa\n"+long)
+	w := pastingHeaded(t, signage.Notice, "text", "Kasa\n"+long)
 	text, _ := w.Model.Page().Block("text")
 	equal(t, "text and fault", []string{text.Value, text.Error.Key}, []string{strings.TrimSpace(long), "editor.fault.too_long"})
 }

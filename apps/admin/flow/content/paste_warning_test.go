@@ -14,16 +14,16 @@ const pastedCells = "Przystanek\tOdjazd\nRynek\t7.05\nSzkoła\t7.15"
 
 func TestAWarningAsPastedKeepsNoOldName(t *testing.T) {
 	for _, field := range []string{"title", "text"} {
-		w := pasting(t, signage.Warnings, field, pastedWarning)
+		w := pastingHeaded(t, signage.Warnings, field, pastedWarning)
 		w.Press("as_pasted")
-		equal(t, field, shownIn(w, "title", "text", "title:item"), []string{"Ostrzeżenie", pastedWarning, ""})
+		equal(t, field, shownIn(w, "title", "text", "title:item"), []string{"", pastedWarning, ""})
 	}
 }
 
 func TestALongWarningStaysInItsForm(t *testing.T) {
 	advice := strings.TrimSpace(strings.Repeat("Nie parkuj pod drzewami. ", 30))
 	for _, field := range []string{"title", "text"} {
-		w := pasting(t, signage.Warnings, field, "Silny wiatr\n"+advice)
+		w := pastingHeaded(t, signage.Warnings, field, "Silny wiatr\n"+advice)
 		equal(t, field, shownIn(w, "title", "text", "title:item"), []string{"Silny wiatr", advice, ""})
 		w.Press("publish")
 		w.WantText("Popraw zaznaczone pole")
@@ -37,12 +37,12 @@ func TestASecondPastedWarningDoesNotNameTheItem(t *testing.T) {
 	w.Press("add_warnings")
 	w.Clipboard.Text = pastedWarning
 	w.Type("title:row", pastedWarning)
-	w.Press("done")
-	equal(t, "rows and name", append(namesIn(w, "warnings"), fieldValue(w, "title")), []string{"Grad", "Silny wiatr", "Ostrzeżenia"})
+	w.Press("first_line", "done")
+	equal(t, "rows and name", append(namesIn(w, "warnings"), fieldValue(w, "title")), []string{"Grad", "Silny wiatr", ""})
 }
 
 func TestAWarningsLookKeepsTheTranslation(t *testing.T) {
-	w := pasting(t, signage.Notice, "title", pastedWarning)
+	w := pastingHeaded(t, signage.Notice, "title", pastedWarning)
 	w.Send(page.Chose{ID: "title", Option: 1})
 	w.Type("title:en", "Strong wind", "text:en", "Do not park under trees.")
 	w.Send(page.Chose{ID: "title:en", Option: 0})
@@ -80,7 +80,7 @@ func TestTheWayBackLeavesNoFaultInAHiddenField(t *testing.T) {
 }
 
 func TestAPastedClosureIsNotMadeTodays(t *testing.T) {
-	w := pasting(t, signage.Notice, "title", "Biblioteka nieczynna\nRemont zaplanowano na 25 listopada.")
+	w := pastingHeaded(t, signage.Notice, "title", "Biblioteka nieczynna\nRemont zaplanowano na 25 listopada.")
 	w.Press("closes")
 	equal(t, "the date", fieldValue(w, "at"), "")
 	w.Press("publish")

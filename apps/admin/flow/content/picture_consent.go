@@ -43,7 +43,7 @@ func (w EditBuffer) lacksConsent() bool {
 // fields. It stays when a notice's last picture is removed, since the end of the consent would
 // still erase the notice.
 func (pb *editorPages) consentQuestion() {
-	w := &pb.editor.buffer
+	w := pb.editor.buffer
 	if !w.hasPictures() && !w.needsConsent() {
 		return
 	}
@@ -67,8 +67,7 @@ func (pb *editorPages) consentQuestion() {
 func (ed *editor) setShowsChildren(on bool) {
 	ed.buffer.ShowsChildren = on
 	if on {
-		ed.route.focus = "consent"
-		ed.route.focusCount++
+		ed.route.focusOn("consent")
 	} else {
 		ed.buffer.Edition.Consent = signage.Consent{}
 		delete(ed.buffer.Typed, "consent")

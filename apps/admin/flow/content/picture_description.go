@@ -15,18 +15,18 @@ import (
 
 // mustAskForDescription reports whether the edited item would reach the web as a picture without
 // text, and nobody has chosen that yet.
-func (ed *editor) mustAskForDescription() bool {
-	w := &ed.buffer
+func (it editedItem) mustAskForDescription() bool {
+	w := it.buffer
 	switch {
 	case !w.goesToWeb() || !noticetext.NeedsTextAlternative(w.Edition.Content):
 		return false
-	case ed.office.isUnreadableEverywhere(&w.Edition):
+	case it.office.isUnreadableEverywhere(&w.Edition):
 		return true
 	case w.DeclinesDescription:
 		return false
 	}
 
-	item, _ := ed.office.signage.Item(w.Item)
+	item, _ := it.office.signage.Item(w.Item)
 	sent := item.Published()
 	if item.Draft != nil && item.Phase != signage.Draft {
 		sent = append(sent, item.Draft)
@@ -71,7 +71,7 @@ func (sv *saver) askForDescription() {
 // describePage asks what a picture, a film or a document says. The answer becomes the description
 // of its first picture.
 func (pb *editorPages) describePage() {
-	w := &pb.editor.buffer
+	w := pb.editor.buffer
 	pb.Page.Focus = "description"
 	pb.Page.Bar = pb.editor.summary()
 	pb.Heading(titleOf(&w.Edition))
@@ -104,7 +104,7 @@ func (pb *editorPages) describePage() {
 
 // declineDescription adds the button that publishes without a description, while none is typed.
 func (pb *editorPages) declineDescription() {
-	w := &pb.editor.buffer
+	w := pb.editor.buffer
 	isEmpty := tidyLines(w.checks.description) == ""
 	pb.FooterButton(pb.buttonIf(isEmpty, "undescribed", "onweb.describe.decline", func() {
 		w.DeclinesDescription = true
@@ -114,7 +114,7 @@ func (pb *editorPages) declineDescription() {
 }
 
 func (ed *editor) setDescription(text string) {
-	w := &ed.buffer
+	w := ed.buffer
 	if len(w.Edition.Content.Media) == 0 {
 		return
 	}

@@ -131,7 +131,7 @@ func (pb *editorPages) postersQuestion() {
 // splitIntoPosters makes an item of each picture of the edited item, with the edited item's
 // screens, dates and consent, and opens the first.
 func (im *importer) splitIntoPosters() {
-	gallery := im.editor.buffer
+	gallery := *im.editor.buffer
 	im.unsaved.forget(im.office.owner, gallery.Item)
 
 	var ids []signage.ItemID

@@ -29,7 +29,7 @@ func (im *importer) onRotated(f ImportedFile) {
 	im.fileChecker.markPresent([]signage.File{f.Media[0].File})
 	switch {
 	case isOpen:
-		im.editor.buffer = im.editor.buffer.withRotated(old, f.Media[0])
+		*im.editor.buffer = im.editor.buffer.withRotated(old, f.Media[0])
 		im.editor.markChanged()
 	case found:
 		im.unsaved.store(im.office.owner, w.withRotated(old, f.Media[0]))

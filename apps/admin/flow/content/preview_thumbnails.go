@@ -257,10 +257,10 @@ func (th *thumbnailer) fileSpec(name string) (ThumbSpec, bool) {
 }
 
 // filesOf returns the files of an item's editions. An empty ID means the edited item.
-func (ed *editor) filesOf(id signage.ItemID) []signage.File {
+func (it editedItem) filesOf(id signage.ItemID) []signage.File {
 	if id == "" {
-		return ed.buffer.Edition.Content.Files()
+		return it.buffer.Edition.Content.Files()
 	}
-	item, _ := ed.office.signage.Item(id)
+	item, _ := it.office.signage.Item(id)
 	return (&signage.State{Items: []signage.Item{item}}).Files()
 }

@@ -333,9 +333,8 @@ func (sv *saver) showWrongField(field string) {
 // showField turns the editor to a field.
 func (sv *saver) showField(at Position, id string, why phrase.Text) {
 	sv.editor.buffer.Position = at
-	sv.editor.openEditor(sv.editor.buffer)
-	sv.route.focus = id
-	sv.route.focusCount++
+	sv.editor.openEditor(*sv.editor.buffer)
+	sv.route.focusOn(id)
 	sv.route.nav.Warn(why)
 }
 

@@ -42,28 +42,28 @@ func (ov *officeView) withPredecessorsEnd(done phrase.Text, planned signage.Item
 }
 
 // gapPrompt asks before a planned correction is postponed, which leaves a gap after its original.
-func (ed *editor) gapPrompt() (textPrompt, bool) {
-	item, _ := ed.office.signage.Item(ed.buffer.Item)
-	earlier, found := ed.office.predecessor(item)
-	begins := ed.buffer.Edition.Schedule.From
+func (it editedItem) gapPrompt() (textPrompt, bool) {
+	item, _ := it.office.signage.Item(it.buffer.Item)
+	earlier, found := it.office.predecessor(item)
+	begins := it.buffer.Edition.Schedule.From
 	if !found || begins <= earlier.Live.Schedule.Until {
 		return textPrompt{}, false
 	}
 
-	gap := phrase.T("editor.handover.gap", "Day", ed.office.momentInSentence(begins, dayStart))
+	gap := phrase.T("editor.handover.gap", "Day", it.office.momentInSentence(begins, dayStart))
 	return textPrompt{
 		id:        "handover",
-		text:      ed.office.sentences(ed.office.predecessorsEnd(item), gap),
-		manualFix: dateMismatch{variant: ed.mainVariant(), field: "from"},
+		text:      it.office.sentences(it.office.predecessorsEnd(item), gap),
+		manualFix: dateMismatch{variant: it.mainVariant(), field: "from"},
 		keepLabel: phrase.T("editor.handover.keep"),
 	}, true
 }
 
 // doublingPrompt asks before the edited item is shown together with its correction or its original.
-func (ed *editor) doublingPrompt() (textPrompt, bool) {
-	item, _ := ed.office.signage.Item(ed.buffer.Item)
-	edited := &ed.buffer.Edition
-	other := ed.office.doubledBy(item, edited)
+func (it editedItem) doublingPrompt() (textPrompt, bool) {
+	item, _ := it.office.signage.Item(it.buffer.Item)
+	edited := &it.buffer.Edition
+	other := it.office.doubledBy(item, edited)
 	if other == nil {
 		return textPrompt{}, false
 	}
@@ -74,8 +74,8 @@ func (ed *editor) doublingPrompt() (textPrompt, bool) {
 	}
 	return textPrompt{
 		id:        "doubling",
-		text:      ed.office.doublingWarning(edited, other),
-		manualFix: dateMismatch{variant: ed.mainVariant(), field: field},
+		text:      it.office.doublingWarning(edited, other),
+		manualFix: dateMismatch{variant: it.mainVariant(), field: field},
 		keepLabel: phrase.T("editor.handover.keep"),
 	}, true
 }

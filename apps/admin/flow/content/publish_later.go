@@ -12,19 +12,19 @@ import (
 
 // postponedItem returns the stored item that is being edited, and whether it is shown now although
 // the edited edition begins later.
-func (ed *editor) postponedItem() (signage.Item, bool) {
-	item, _ := ed.office.signage.Item(ed.buffer.Item)
-	isUp := item.Live != nil && item.Live.Schedule.From <= ed.office.now && !ed.office.hasEnded(item, item.Live)
-	return item, isUp && ed.buffer.Edition.Schedule.From > ed.office.now
+func (it editedItem) postponedItem() (signage.Item, bool) {
+	item, _ := it.office.signage.Item(it.buffer.Item)
+	isUp := item.Live != nil && item.Live.Schedule.From <= it.office.now && !it.office.hasEnded(item, item.Live)
+	return item, isUp && it.buffer.Edition.Schedule.From > it.office.now
 }
 
 // isSavedAsCopy reports whether publishing the edited item makes a copy. It does not if
 //   - the content is the same, since the user then wants the item itself to wait;
 //   - something is cancelled, since a copy would invite people to it again;
 //   - units show different editions, since saving the original would replace them with one.
-func (ed *editor) isSavedAsCopy() bool {
-	item, isPostponed := ed.postponedItem()
-	if !isPostponed || sameContent(item.Live, &ed.buffer.Edition) {
+func (it editedItem) isSavedAsCopy() bool {
+	item, isPostponed := it.postponedItem()
+	if !isPostponed || sameContent(item.Live, &it.buffer.Edition) {
 		return false
 	}
 
@@ -34,9 +34,9 @@ func (ed *editor) isSavedAsCopy() bool {
 }
 
 // endedForCopy returns an item's published edition, ending no later than the edited copy begins.
-func (ed *editor) endedForCopy(item signage.Item) signage.Edition {
+func (it editedItem) endedForCopy(item signage.Item) signage.Edition {
 	original := *item.Live
-	original.Schedule.Until = earlierEnd(original.Schedule.Until, ed.buffer.Edition.Schedule.From)
+	original.Schedule.Until = earlierEnd(original.Schedule.Until, it.buffer.Edition.Schedule.From)
 	original.ForEver = false
 	return original
 }
@@ -96,10 +96,7 @@ func (sv *saver) undoCopy(original signage.UndoItem, copied signage.Ref) func() 
 func (sv *saver) onCopyUndone(done job) {
 	copied, isKnown := sv.office.signage.Item(done.undoneCopy)
 	if _, hasOtherWork := sv.unsaved.drafts.find(done.by, done.item.Item); isKnown && !hasOtherWork {
-		w := EditBuffer{Ref: done.item, Unit: copied.Unit, Edition: *copied.Edition(), HasImpliedEnd: sv.office.hasImpliedEnd(copied)}
-		w.ErasedWith = sv.unsaved.erasedWith(w)
-		w.ConsentFiles = sv.unsaved.filesUnderConsent(w)
-		sv.unsaved.store(done.by, w.clone())
+		sv.unsaved.store(done.by, sv.office.bufferOfItem(done.item, copied))
 	}
 
 	if done.by == sv.office.owner {

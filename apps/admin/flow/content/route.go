@@ -57,3 +57,9 @@ func (rt *route) back() {
 	rt.nav.Back()
 	rt.open(rt.current()) // clears what belonged to the page that was left
 }
+
+// focusOn puts the cursor into a control of the current page.
+func (rt *route) focusOn(id string) {
+	rt.focus = id
+	rt.focusCount++
+}

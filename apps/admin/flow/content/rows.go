@@ -179,7 +179,7 @@ type removal struct {
 // removalOffer offers to undo a removal: in its notice, and when that has gone, beside the title.
 func (pb *rowPages) removalOffer() {
 	r := pb.editor.buffer.removal
-	if r == nil || pb.editor.unsaved.hasErasedFile(r.before) {
+	if r == nil || pb.office.hasErasedFile(r.before) {
 		return
 	}
 

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"okienko/apps/admin/flow/listtext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
@@ -143,17 +142,16 @@ func (pb *rowPages) linesField() {
 	pb.On(id, func(t page.Typed) {
 		whole := t.Text
 		var isCut bool
-		t.Text, isCut = pb.editor.buffer.cutMailLines(text, whole)
+		t.Text, isCut = pb.editor.buffer.mailCut.withoutNewMailLines(text, whole)
 		if isCut {
 			defer pb.editor.recordMailCut(id, whole)
 		}
 
 		isEmptyTable := id == tableLines && strings.TrimSpace(text) == ""
-		if isEmptyTable && page.IsSpreadsheetText(t.Text) && !listtext.IsBulleted(t.Text) {
+		if isEmptyTable && isCells(t.Text) {
 			// Copied cells are read as a file is, since they may have a title, merged headings and
 			// footnotes.
-			isTaken := pb.importer.pasteCells(t.Text)
-			if isTaken {
+			if pb.importer.pasteCells(t.Text) != pasteRefused {
 				return
 			}
 		}
@@ -202,6 +200,7 @@ func (pb *rowPages) warnings() listing {
 		},
 		func(w *signage.Warning) {
 			pb.fields.text("title:row", pb.editor.mainText(&w.Title), signage.MaxTitle)
+			pb.fields.firstLineOffer()
 			pb.fields.paragraph("text:row", pb.editor.mainText(&w.Text))
 			pb.fields.warningDetails(*w, func(change func(*signage.Warning)) { change(w) })
 		})
@@ -210,7 +209,7 @@ func (pb *rowPages) warnings() listing {
 	l.remove = func(i int) {
 		remove(i)
 		if isOneWarning(&pb.editor.buffer.Edition.Content) {
-			pb.editor.forgetWarningFields()
+			pb.editor.returnToOneWarning()
 		}
 	}
 	return l

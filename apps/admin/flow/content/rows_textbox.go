@@ -1,7 +1,6 @@
 package content
 
 import (
-	"cmp"
 	"maps"
 	"reflect"
 	"slices"
@@ -47,12 +46,13 @@ func (w *EditBuffer) list() listState {
 	return listState{c.Data.Events, c.Data.Table, append([]table.Column(nil), w.HiddenColumns...), c.Highlight}
 }
 
-// dropStaleLines ends the session of typing once something else, such as a file, has changed the
+// withoutStaleLines ends the session of typing once something else, such as a file, has changed the
 // list.
-func (w *EditBuffer) dropStaleLines() {
+func (w EditBuffer) withoutStaleLines() EditBuffer {
 	if w.Lines == nil {
-		return
+		return w
 	}
+
 	current, typed := w.list(), w.Lines.After
 	if !slices.Equal(current.Events, typed.Events) || listtext.WriteTable(current.Table) != listtext.WriteTable(typed.Table) {
 		w.Lines = nil
@@ -62,6 +62,7 @@ func (w *EditBuffer) dropStaleLines() {
 	} else if !reflect.DeepEqual(current, typed) { // only something outside the text has changed, such as the highlight
 		w.Lines = &listEdit{Before: current, After: current}
 	}
+	return w
 }
 
 // listBox edits the events or the table of a buffer as text.
@@ -70,8 +71,8 @@ type listBox struct {
 	programme listtext.Programme
 }
 
-func (ed *editor) listBox() listBox {
-	return listBox{&ed.buffer, listtext.Programme{Zone: ed.office.zone, Today: ed.office.dateOf(ed.office.now)}}
+func (it editedItem) listBox() listBox {
+	return listBox{it.buffer, listtext.Programme{Zone: it.office.zone, Today: it.office.dateOf(it.office.now)}}
 }
 
 // id returns the ID of the box's field, or "" if the item's kind has none.
@@ -209,32 +210,9 @@ func (b listBox) paste(lines string) {
 	b.set(strings.Trim(had+"\n"+added, "\n"))
 }
 
-// closeOldRow converts a draft from a release that had a page for each event or table row. Any text
-// that was not understood there becomes the last line of the box.
-func (b listBox) closeOldRow() {
-	w, d := b.work, &b.work.Edition.Content.Data
-	if w.List != "events" && w.List != "rows" {
-		return
-	}
-
-	if w.IsNewRow && w.Row < len(d.Events) {
-		d.Events = slices.Delete(d.Events, w.Row, w.Row+1)
-	}
-	slices.SortStableFunc(d.Events, func(a, b signage.Event) int { return cmp.Compare(a.From, b.From) })
-
-	var unread []string
-	for _, id := range slices.Sorted(maps.Keys(w.Typed)) {
-		if t := w.Typed[id]; t.List == w.List {
-			delete(w.Typed, id)
-			if !t.Error.Empty() {
-				unread = append(unread, t.Text)
-			}
-		}
-	}
-
-	w.Position = Position{Tab: contentTab}
-	if len(unread) > 0 {
-		w.Typed[b.id()] = TypedText{b.text() + "\n" + strings.Join(unread, "; "), phrase.T("lines.unfinished"), w.Position}
-		w.Lines = &listEdit{w.list(), w.list()}
-	}
+// clear removes all rows, and forgets that any were typed.
+func (b listBox) clear() {
+	b.set("")
+	delete(b.work.Typed, b.id())
+	b.work.Lines = nil
 }

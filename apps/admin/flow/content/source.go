@@ -27,6 +27,7 @@ type sourcePages struct {
 	route  *route
 	sender *sender
 	editor *editor
+	form   *sourceform.Form
 }
 
 // defaultNewsDays is the age in days at which a story from a source is no longer shown.
@@ -96,11 +97,11 @@ func (pb *sourcePages) sourceStatus(source signage.Source) {
 
 // awaitsEncoding reports whether the edited table would be empty on the screens because the user
 // has not answered the question about its source's encoding.
-func (ed *editor) awaitsEncoding() bool {
-	c := &ed.buffer.Edition.Content
-	source, _ := ed.office.signage.Source(c.Source)
+func (it editedItem) awaitsEncoding() bool {
+	c := &it.buffer.Edition.Content
+	source, _ := it.office.signage.Source(c.Source)
 	isEmpty := source.Format == signage.Spreadsheet && len(source.Data.Table.Rows)+len(c.Data.Table.Rows) == 0
-	return isEmpty && len(source.Sample) > 0 && ed.office.env.Forbids(signage.SetSource{Origin: source.Origin}) == nil
+	return isEmpty && len(source.Sample) > 0 && it.office.env.Forbids(signage.SetSource{Origin: source.Origin}) == nil
 }
 
 // stopAtEncoding stops publishing, and shows the question about the source's encoding.
@@ -116,7 +117,7 @@ func (pb *sourcePages) sourceButtons(source signage.Source, hasSource bool) {
 	offer := func(id, label string, o signage.Origin, form func() sourceform.Form) {
 		if pb.office.env.Forbids(signage.SetSource{Origin: o}) == nil {
 			buttons = append(buttons, pb.Button(id, phrase.T(label), func() {
-				pb.editor.sourceForm = form()
+				*pb.form = form()
 				pb.route.open(pageSource)
 			}))
 		}
@@ -165,9 +166,9 @@ func (ed *editor) setSource(id signage.SourceID) {
 	}
 
 	lacksTitle := c.MainTitle() == "" && ed.buffer.Typed["title"].Text == ""
-	isNamedByKind := c.Kind == signage.News || c.Kind == signage.Events
+	isNamedByKind := c.Kind == signage.News || c.Kind == signage.Events || c.Kind == signage.Warnings
 	if id != "" && lacksTitle && isNamedByKind {
-		*ed.mainText(&c.Title) = localizeFor(c, kindName(c.Kind))
+		*ed.mainText(&c.Title) = kindTitle(c)
 		delete(ed.buffer.Typed, "title")
 	}
 
@@ -200,20 +201,20 @@ func (pb *sourcePages) newsDays(stories []signage.Story) {
 }
 
 func (pb *sourcePages) sourcePage() {
-	pb.Page.Subtitle = sourceform.FormatName(pb.editor.sourceForm.Format)
-	pb.Page.Focus = pb.editor.sourceForm.Build(pb.Builder, pb.office.sourceOffice())
+	pb.Page.Subtitle = sourceform.FormatName(pb.form.Format)
+	pb.Page.Focus = pb.form.Build(pb.Builder, pb.office.sourceOffice())
 	save := pb.Button("source_save", phrase.T("screens.do_save"), func() {
-		if c, ok := pb.editor.sourceForm.Save(); ok {
+		if c, ok := pb.form.Save(); ok {
 			pb.sender.send(c, pb.editor.buffer.Ref, phrase.T("screens.line_source_saved"))
 		}
 	})
 
 	key := page.ForwardKey
-	if _, known := pb.office.signage.Source(pb.editor.sourceForm.ID); known {
+	if _, known := pb.office.signage.Source(pb.form.ID); known {
 		pb.SmallPrint(phrase.T("feeds.shared"))
 		key = mainKey // not Enter, since changing an existing source changes what screens show
 	}
-	if r := pb.office.env.Forbids(signage.SetSource{Origin: pb.editor.sourceForm.Origin}); r != nil {
+	if r := pb.office.env.Forbids(signage.SetSource{Origin: pb.form.Origin}); r != nil {
 		pb.Warning(refusal.Text(r))
 		save.Off = true
 	}
@@ -231,7 +232,7 @@ func (sv *saver) onSourceSaved(done job, id signage.SourceID) {
 		sv.route.back()
 	}
 	if done.isFromEditor && sv.editor.buffer.Edition.Content.Source != id {
-		sv.editor.buffer = sv.editor.buffer.clone() // the stored draft shares its map
+		*sv.editor.buffer = sv.editor.buffer.clone() // the stored draft shares its map
 		sv.editor.setSource(id)
 	}
 	sv.route.nav.Inform(done.notice)

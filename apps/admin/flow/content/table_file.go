@@ -3,11 +3,10 @@ package content
 import (
 	"cmp"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
-	"okienko/apps/admin/flow/listtext"
 	"okienko/internal/sheets/table"
 	"okienko/internal/sheets/table/meaning"
 	"okienko/internal/text/phrase"
@@ -25,45 +24,38 @@ type tableFile struct {
 	book  table.Workbook
 	found table.Table
 
+	pastedLines string // see ImportedFile
+
 	untaken  string // the file's lines that did not replace a text of the item's own
 	replaces bool   // the item had a table before
 	ownText  bool   // the item's text, even an empty one, is the user's choice for an earlier table
 }
 
-// pasteCells treats copied cells like a dropped file, and reports whether they contain a table.
-func (im *importer) pasteCells(text string) bool {
-	book, _ := table.OpenIn([]byte(text), im.office.plan.Language)
-	found, err := book.Table(nil, signage.Reading{})
-	if err != nil || len(im.office.writableUnits()) == 0 || im.fitsOnlyNotice(text, found) {
-		return false
+// read finds the table in the file.
+func (f tableFile) read(r signage.Reading) (table.Table, error) {
+	found, err := f.book.Table(nil, r)
+	if f.pastedLines != "" {
+		found.Text = headingAndText(found, f.pastedLines)
+		found.Title = ""
 	}
-
-	f := ImportedFile{Kind: signage.Table, Book: book}
-	before := im.editor.buffer.Item
-	im.editor.buffer = im.editor.buffer.clone()
-	if !im.route.nav.Contains(pageEdit) || !im.editor.buffer.accepts(f) {
-		im.editor.beginItem(signage.Notice)
-	}
-
-	wasEmptyNotice := im.editor.buffer.isBareNotice() && im.awaitsPost()
-	asText := proposal{pasted: tidyLines(listtext.NormalizePasted(text)), kind: signage.Notice, title: im.editor.formText().title}
-	if wasEmptyNotice {
-		im.takeCells(book, asText.pasted)
-		im.editor.buffer.pastedCells = book
-		im.editor.recordProposal(asText)
-	} else {
-		im.takeFile(f) // the cells go into the open item, like a dropped file
-	}
-	im.route.nav.Inform(im.editor.waitingText([]signage.ItemID{before}))
-	return true
+	return found, err
 }
 
-// fitsOnlyNotice reports whether a table would lose some of the words around its cells, while a new
-// notice can hold them all.
-func (im *importer) fitsOnlyNotice(text string, found table.Table) bool {
-	losesLines := slices.ContainsFunc(found.Notes, func(n signage.Note) bool { return n.Key == table.NoteLines })
-	isNewNotice := !im.route.nav.Contains(pageEdit) || im.editor.buffer.isBareNotice() && im.awaitsPost()
-	return losesLines && isNewNotice && utf8.RuneCountInString(listtext.NormalizePasted(text)) <= signage.MaxLongText
+// cutMarks matches the punctuation that package table drops where it cuts a title, such as ", ".
+var cutMarks = regexp.MustCompile(`^[,;:.\s]*`)
+
+// headingAndText returns a pasted table's title and text as one text. Package table cuts a long title
+// in two, with "…" on both sides of the cut, so that is undone with the help of the pasted lines.
+func headingAndText(found table.Table, pasted string) string {
+	beginning, isCut := strings.CutSuffix(found.Title, "…")
+	rest, continues := strings.CutPrefix(found.Text, "…")
+	if !isCut || !continues {
+		return strings.TrimSpace(found.Title + "\n" + found.Text)
+	}
+
+	_, afterCut, _ := strings.Cut(pasted, beginning)
+	gap := strings.ReplaceAll(cutMarks.FindString(afterCut), "\n", " ")
+	return beginning + cmp.Or(gap, " ") + rest
 }
 
 // takeTable reads a file's table into the edited item. had is the table that it replaces, whose
@@ -76,7 +68,7 @@ func (te *tableEditor) takeTable(f ImportedFile, had signage.Grid) {
 	ownText := replaces && (te.editor.buffer.file.ownText || len(before.Grid.Rows) == 0)
 
 	te.editor.buffer.HiddenColumns = nil
-	te.editor.buffer.file = tableFile{book: f.Book, replaces: replaces, ownText: ownText}
+	te.editor.buffer.file = tableFile{book: f.Book, pastedLines: f.pastedLines, replaces: replaces, ownText: ownText}
 	if len(f.Book) > 0 {
 		// The earlier file's lines are kept, so that readTable can tell them from the user's own words.
 		te.editor.buffer.file.found = table.Table{Title: before.Title, Text: before.Text, Below: before.Below}
@@ -100,9 +92,9 @@ func (te *tableEditor) rereadTable(r signage.Reading) {
 // readTable fills the edited item from its file. If suggest is true, the table also chooses the
 // item's kind and shape. had is an earlier table, whose choice of columns stays.
 func (te *tableEditor) readTable(r signage.Reading, suggest bool, had signage.Grid) {
-	w, c := &te.editor.buffer, &te.editor.buffer.Edition.Content
+	w, c := te.editor.buffer, &te.editor.buffer.Edition.Content
 	r.Level = te.office.level
-	found, err := w.file.book.Table(nil, r)
+	found, err := w.file.read(r)
 	if err != nil {
 		te.route.nav.Warn(phrase.T("table.form.no_table"))
 		return

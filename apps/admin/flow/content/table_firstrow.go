@@ -37,7 +37,7 @@ func (pb *tableControls) firstRowQuestion() {
 }
 
 func (pb *tableControls) onFirstRowAnswer(areHeadings bool) {
-	w := &pb.editor.buffer
+	w := pb.editor.buffer
 	if !w.Typed[tableLines].Error.Empty() { // writing the lines anew would lose the typed text
 		pb.route.nav.Warn(phrase.T("editor.line_mend"))
 		return

@@ -85,22 +85,19 @@ func (w *EditBuffer) moveTopLineInWords(line string, level int) {
 	r.Level = level
 
 	// The file is read again, or the form would warn that some of its words are not on the slide.
-	if found, err := w.file.book.Table(nil, r); err == nil {
+	if found, err := w.file.read(r); err == nil {
 		if *title == w.file.found.Title {
 			*title = found.Title
 		}
 		w.file.found = found
 	}
 
-	without := func(lines string) string {
-		return strings.Join(slices.DeleteFunc(strings.Split(lines, "\n"), func(one string) bool { return one == line }), "\n")
-	}
 	if r.TopLine.Heads == signage.FirstSection {
 		*title = strings.TrimSpace(strings.TrimSuffix(*title, line))
-		*text = without(*text)
-		w.file.untaken = without(w.file.untaken)
+		*text = withoutLine(*text, line)
+		w.file.untaken = withoutLine(w.file.untaken, line)
 	} else if !strings.HasSuffix(*title, line) {
-		*text = strings.TrimSpace(without(*text) + "\n" + line)
+		*text = strings.TrimSpace(withoutLine(*text, line) + "\n" + line)
 	}
 
 	for _, id := range []string{"title", "text"} {
@@ -108,4 +105,10 @@ func (w *EditBuffer) moveTopLineInWords(line string, level int) {
 			delete(w.Typed, id)
 		}
 	}
+}
+
+// withoutLine returns a text without a line, which may also have been joined to the text's end.
+func withoutLine(text, line string) string {
+	lines := slices.DeleteFunc(strings.Split(text, "\n"), func(one string) bool { return one == line })
+	return strings.TrimSuffix(strings.Join(lines, "\n"), " "+line)
 }

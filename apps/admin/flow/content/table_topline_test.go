@@ -27,6 +27,7 @@ func TestADoubtfulLineIsAskedAboutOnceAndCanBeMovedLater(t *testing.T) {
 		w.Edit("Wynajem")
 	}
 	pasteSheet(w, hireFees)
+	w.Press("first_line")
 	w.Press("publish")
 	w.WantText("Najpierw wybierz", "„Dla klubów”")
 	w.Press("table_heads_section")
@@ -44,7 +45,7 @@ func TestADoubtfulLineIsAskedAboutOnceAndCanBeMovedLater(t *testing.T) {
 func TestAFullTableMakesRoomForItsFirstSection(t *testing.T) {
 	w := as(t, contenttest.Editor)
 	pasteSheet(w, hireFees+strings.Repeat("\nTor;7 zł", signage.MaxRows))
-	w.Press("table_heads_section", "publish")
+	w.Press("table_heads_section", "first_line", "publish")
 	equal(t, "first row", w.Item("Wynajem").Live.Content.Data.Table.Rows[0][0], "Dla klubów")
 }
 
@@ -99,7 +100,7 @@ func TestAnsweringAboutTheTopLineKeepsTypingThatHasAFault(t *testing.T) {
 	w.Press("table_heads_section")
 	equal(t, "the box", boxText(w, "table_lines"), typed)
 	correctIn(w, "table_lines", "; za godzinę", "")
-	w.Press("table_heads_section", "publish")
+	w.Press("table_heads_section", "first_line", "publish")
 	rows := w.Item("Wynajem").Live.Content.Data.Table.Rows
 	equal(t, "first and last row", []string{rows[0][0], rows[len(rows)-1][0]}, []string{"Dla klubów", "Sauna"})
 }

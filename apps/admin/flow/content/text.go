@@ -23,10 +23,10 @@ import (
 func (ov *officeView) localize(t phrase.Text) string { return i18n.Localize(ov.env.Lang, t) }
 
 // mainVariant returns the language of the item that is being written.
-func (ed *editor) mainVariant() signage.Variant { return ed.buffer.Edition.Content.Main() }
+func (it editedItem) mainVariant() signage.Variant { return it.buffer.Edition.Content.Main() }
 
 // mainText returns the variant of text in that language, for writing.
-func (ed *editor) mainText(text *signage.Text) *string { return text.At(ed.mainVariant()) }
+func (it editedItem) mainText(text *signage.Text) *string { return text.At(it.mainVariant()) }
 
 // localizeFor translates t into an item's own language, which may differ from the window's.
 func localizeFor(c *signage.Content, t phrase.Text) string { return i18n.Localize(string(c.Main()), t) }
@@ -51,6 +51,10 @@ func (ov *officeView) joinFew(names []string) string {
 }
 
 func kindName(k signage.Kind) phrase.Text { return phrase.T("editor.kind." + string(k)) }
+
+// kindTitle returns the name of an item's kind in the item's language. It is the default title of
+// opening hours, of weather and air, and of what an outside source fills.
+func kindTitle(c *signage.Content) string { return localizeFor(c, kindName(c.Kind)) }
 
 func variantName(v signage.Variant) phrase.Text { return phrase.T("editor.variant." + string(v)) }
 

@@ -2,25 +2,17 @@ package content
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"okienko/internal/text/calendartext"
-	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
-	"okienko/internal/ui/page"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
-// Most items do harm if nobody takes them down, so they need an end: Edition.Schedule.Until. The end
-// of the edited item is in one of these states:
-//
-//   - Implied (HasImpliedEnd): it follows from the item, such as from its event's date, and syncEnd
-//     updates it after each change.
-//   - Chosen: the user has typed or picked a last day.
-//   - Endless: the user has chosen "until further notice", or the event's date says so.
-//   - Missing (awaitsEnd): the item needs an end and has none, so publishing asks for it.
+// Most items do harm if nobody takes them down, so they need an end: Edition.Schedule.Until. Often
+// that end is implied by the content, as an invitation ends with its event. This file has the rules
+// that say which editions need an end, and which end they imply. An edition is one state of an item,
+// and an end of zero means none.
 
 const (
 	readingLifetime = 3 * time.Hour // how long a typed weather or air reading is shown
@@ -100,140 +92,8 @@ func needsEnd(e *signage.Edition) bool {
 // lacksEnd reports whether an edition stays for ever although nobody chose that.
 func lacksEnd(e *signage.Edition) bool { return e.Schedule.Until == 0 && !e.ForEver && needsEnd(e) }
 
-// awaitsEnd reports whether the user has yet to say until when the edited item is shown.
-func (w EditBuffer) awaitsEnd() bool { return lacksEnd(&w.Edition) && !w.Endless }
-
-// inheritsEnd reports whether a new file would leave the screens within a week, on the day that was
-// chosen for the file that it replaces. Only the user knows whether it is a correction or next
-// week's file.
-func (w EditBuffer) inheritsEnd(item signage.Item, now queue.Moment) bool {
-	end := w.Edition.Schedule.Until
-	_, typed := w.Typed["until"]
-	isUntouched := !typed && !w.HasImpliedEnd
-	isEndOfLive := end != 0 && item.Live != nil && item.Live.Schedule.Until == end
-	// The answer "a week" does not count its first day, so that end is up to eight days away.
-	return w.HasNewFile && isUntouched && isEndOfLive && end.Since(now) <= (daysInWeek+1)*24*time.Hour
-}
-
 // hasImpliedEnd reports whether an item's end, or its lack of one, follows from the rest of it.
 func (ov *officeView) hasImpliedEnd(item signage.Item) bool {
 	e := item.Edition()
 	return (!e.ForEver || impliesNoEnd(e)) && e.Schedule.Until == ov.impliedEnd(e, item.Changed)
-}
-
-// syncEnd keeps the end of the edited item in step with the rest of it, until the user sets a date.
-func (ed *editor) syncEnd() {
-	if w := &ed.buffer; w.HasImpliedEnd {
-		end := ed.office.impliedEnd(&w.Edition, ed.office.now)
-		if w.looksBack(end, ed.office.now) || ed.outlivesEvent(end) {
-			end = 0
-		}
-		ed.setEnd(end, impliesNoEnd(&w.Edition))
-	} else if end, isRelative := ed.office.endAfter(w.Typed["until"].Text, w.Edition.Schedule.From); isRelative {
-		ed.setEnd(end, false)
-	}
-}
-
-// looksBack reports whether the edited item is about an event that ended recently, as
-// congratulations are. The event's end then says nothing about the item's. An older date is
-// probably mistyped, and a date that was copied, or has passed since it was typed, is stale.
-func (w EditBuffer) looksBack(end, now queue.Moment) bool {
-	c := &w.Edition.Content
-	onlyAnnounces := c.Closes || c.Kind == signage.Outage || c.Kind == signage.Countdown
-
-	// The end is stale if the item already had it, so that it has passed since it was typed, or if
-	// the date came with a copy.
-	isStale := w.Edition.Schedule.Until == end || w.CopyOf != nil && w.CopyOf.At == c.At
-	endedLately := end <= now && now < end.Add(oneMonth)
-	return c.At != 0 && !onlyAnnounces && !isStale && endedLately
-}
-
-// setEnd sets the edited item's end.
-func (ed *editor) setEnd(at queue.Moment, forEver bool) {
-	w := &ed.buffer
-	w.Edition.Schedule.Until = at
-	w.Endless = forEver
-	w.Edition.ForEver = forEver
-}
-
-// chooseEnd takes the user's answer. With neither an end nor forEver, it takes the answer back.
-func (ed *editor) chooseEnd(at queue.Moment, forEver bool) {
-	ed.setEnd(at, forEver)
-
-	// Taking the answer back lets the end follow from the item again. If the item's date says
-	// "until further notice", it stays missing instead, since following would make the item endless
-	// again.
-	ed.buffer.HasImpliedEnd = at == 0 && !forEver && !impliesNoEnd(&ed.buffer.Edition)
-	delete(ed.buffer.Typed, "until")
-	ed.markChanged()
-}
-
-// endAfter parses a relative end, and returns false for any other text. "10 days" begin when the
-// item is first shown, and "in 10 days" begin today. The first day is not counted, so a notice that
-// must be shown for 21 days gets 21 whole days. "Friday" means the first Friday on which the item
-// is shown.
-func (ov *officeView) endAfter(text string, shownFrom queue.Moment) (end queue.Moment, ok bool) {
-	from := max(ov.now, shownFrom)
-	if last, isWeekday := calendartext.ParseWeekday(text, ov.dateOf(from)); isWeekday {
-		if !last.HasTime {
-			last.Date = last.Date.AddDays(1)
-		}
-		return ov.momentOn(last.Date, last.Time), true
-	}
-
-	d, ok := calendartext.ParseDuration(text)
-	if d.FromToday {
-		from = ov.now
-	}
-
-	// One day is added, since an end is the midnight that follows the last day.
-	return ov.momentOn(d.After(ov.dateOf(from)).AddDays(1), 0), ok
-}
-
-// untilField adds the field for the last day, which also takes "10 days" and "until further
-// notice".
-func (pb *formFields) untilField() *page.Block {
-	w := &pb.editor.buffer
-	b := pb.field("until", pb.office.typedMoment(w.Edition.Schedule.Until, dayEnd), func(text string) phrase.Text {
-		at, ok := pb.office.readMoment(text, dayEnd)
-		if end, isRelative := pb.office.endAfter(text, w.Edition.Schedule.From); isRelative {
-			at, ok = end, true
-		}
-		switch {
-		case ok:
-			pb.editor.setEnd(at, false)
-		case pb.office.saysNoEnd(text) && !w.Edition.HidesOthers():
-			pb.editor.setEnd(0, true)
-		default:
-			return pb.office.dateError(text, phrase.T("editor.fault.date"))
-		}
-		w.HasImpliedEnd = false
-		return phrase.Text{}
-	})
-
-	b.HalfWidth = true
-	b.Today = pb.office.dateOf(pb.office.now).String()
-	if at := w.Edition.Schedule.Until; at != 0 && !w.HasImpliedEnd { // otherwise nothing was typed that could be misread
-		pb.dateHint(b, phrase.Literal(pb.office.momentInFull(at, dayEnd)))
-	}
-	if w.awaitsEnd() {
-		b.Empty = phrase.T("editor.last_day")
-	} else if end := editionEnd(w.item(), &w.Edition); end != 0 && w.Edition.Schedule.Until == 0 {
-		b.Empty = phrase.Literal(pb.office.typedMoment(end, dayEnd))
-	}
-	return b
-}
-
-// showFields asks from when until when the edited item is shown.
-func (pb *formFields) showFields() {
-	from := &pb.editor.buffer.Edition.Schedule.From
-	pb.date("from", *from, dayStart, builder.Setter(from))
-	pb.untilField()
-}
-
-// saysNoEnd reports whether a text is "until further notice", or what the empty field says of an
-// item without an end.
-func (ov *officeView) saysNoEnd(text string) bool {
-	period, isPeriod := calendartext.ParsePeriod(text, ov.dateOf(ov.now))
-	return isPeriod && period.FurtherNotice || strings.EqualFold(text, ov.localize(phrase.T("editor.blank.until")))
 }

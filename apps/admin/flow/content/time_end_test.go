@@ -113,7 +113,7 @@ func TestEveryWayToAnItemAsksForItsEndOnce(t *testing.T) {
 		"form": func(w *window) { w.Press("new") },
 		"paste": func(w *window) {
 			w.Clipboard.Text = "Dziś kasa nieczynna\nPrzepraszamy."
-			w.Press("paste")
+			w.Press("paste", "first_line")
 		},
 		"file": func(w *window) { drop(w, "cennik.csv") },
 		"second poster": func(w *window) {

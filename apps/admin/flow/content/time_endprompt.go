@@ -9,7 +9,6 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
@@ -84,85 +83,90 @@ func (pb *editorPages) leaveDate() {
 	}
 
 	// The main button is the last one. Raising focusCount makes the view apply the focus.
-	pb.route.focus = pb.Page.Buttons[len(pb.Page.Buttons)-1].ID
-	pb.route.focusCount++
+	pb.route.focusOn(pb.Page.Buttons[len(pb.Page.Buttons)-1].ID)
 }
 
-// endAnswers returns the buttons that set an end and send the edited item. A week or a month is
-// counted from the edited item's first day, and is left out if it may end the edited item before a
-// day that its words name.
+// endAnswers returns the buttons that set an end and send the edited item.
 func (pb *editorPages) endAnswers(times pastetext.Times) []screen.Item {
 	e := &pb.editor.buffer.Edition
-	first := pb.office.dateOf(beginning(e, pb.office.now))
-	answer := func(id string, label phrase.Text, at queue.Moment) screen.Item {
-		return pb.Button(id, label, func() {
-			isEndless := at == 0
-			pb.editor.chooseEnd(at, isEndless)
-			pb.saver.save(pb.editor.furthestPhase())
-		})
-	}
-
-	all := pb.namedEndAnswers(times.Candidates)
-	afterNamedDates := len(all)
-
-	// offer adds an answer whose last day is that many days after the first day.
-	offer := func(id, key string, days int) {
-		at := pb.office.momentOn(first.AddDays(days+1), 0) // the midnight that ends the last day
-		if times.AllowsEnd(at) {
-			all = append(all, answer(id, phrase.T(key, "Day", pb.office.momentInSentence(at, dayEnd)), at))
-		}
-	}
-
-	if first == pb.office.dateOf(pb.office.now) {
-		offer("end_day", "editor.end.today", 0)
-	} else {
-		offer("end_day", "editor.end.first_day", 0)
-	}
-	offer("end_week", "editor.end.week", daysInWeek)
-	offer("end_month", "editor.end.month", daysInMonth)
+	named := pb.namedEndAnswers(times.Candidates)
+	periods := pb.periodAnswers(times)
 	if e.HidesOthers() {
-		return all
+		return slices.Concat(named, periods)
 	}
 
 	// "No end" is normally the last answer. For a text that says "until further notice" it comes
 	// before the fixed periods, so that "only today" is not the first offer.
-	endlessIndex := len(all)
+	never := []screen.Item{pb.answerButton("end_none", phrase.T("editor.end.none"), func() { pb.editor.buffer.replaceEnd(endNever) })}
 	if saysFurtherNotice(&e.Content) {
-		endlessIndex = afterNamedDates
+		return slices.Concat(named, never, periods)
 	}
-	return slices.Insert(all, endlessIndex, answer("end_none", phrase.T("editor.end.none"), 0))
+	return slices.Concat(named, periods, never)
 }
 
-// namedEndAnswers returns a button for each future date that the item's text names. A button
-// also makes its date the event's date, unless the text may be about something else. The period of
-// a warning is always taken, since it says when the warning applies.
+// periodAnswers returns the buttons for a day, a week and a month, counted from the edited item's
+// first day. A period is left out if it may end the item before a day that its words name.
+func (pb *editorPages) periodAnswers(times pastetext.Times) (all []screen.Item) {
+	w := pb.editor.buffer
+	first := pb.office.dateOf(beginning(&w.Edition, pb.office.now))
+	oneDay := "editor.end.first_day"
+	if first == pb.office.dateOf(pb.office.now) {
+		oneDay = "editor.end.today"
+	}
+
+	for _, period := range []struct {
+		id, label string
+		moreDays  int // after the first day
+	}{
+		{"end_day", oneDay, 0},
+		{"end_week", "editor.end.week", daysInWeek},
+		{"end_month", "editor.end.month", daysInMonth},
+	} {
+		end := pb.office.momentOn(first.AddDays(period.moreDays+1), 0) // the midnight that ends the last day
+		if times.AllowsEnd(end) {
+			label := phrase.T(period.label, "Day", pb.office.momentInSentence(end, dayEnd))
+			all = append(all, pb.answerButton(period.id, label, func() { w.chooseEnd(end) }))
+		}
+	}
+	return all
+}
+
+// namedEndAnswers returns a button for each future date that the item's text names.
 func (pb *editorPages) namedEndAnswers(dates []pastetext.Date) (all []screen.Item) {
-	ed, w := pb.editor, &pb.editor.buffer
+	ed := pb.editor
 	for _, d := range dates {
-		if d.End <= beginning(&w.Edition, pb.office.now) {
+		if d.End <= beginning(&ed.buffer.Edition, pb.office.now) {
 			continue
 		}
 
-		// A date with a Period becomes the event's date, and a date without is only the last day of
-		// showing (see setDate). So Period is cleared if the text names the date only in passing, if
-		// the form has no field for it, or if the item has a date or an end already.
-		isOnlyEnd := w.openWarning() == nil && pastetext.IsIncidental(d, ed.titleAndText(), pb.office.local(pb.office.now))
-		if isOnlyEnd || !ed.takesDate() || w.hasDate() || !w.awaitsEnd() {
-			d.Period = ""
+		id := "end_date" + strconv.Itoa(len(all))
+		if ed.isDateOfEvent(d) {
+			label := phrase.T("wordcheck.end.event", "When", pb.office.typedPeriod(ed.eventOf(d)))
+			all = append(all, pb.answerButton(id, label, func() { ed.endWithEvent(d) }))
+		} else {
+			label := phrase.T("wordcheck.end.last_day", "Day", pb.office.momentInSentence(d.End, dayEnd))
+			all = append(all, pb.answerButton(id, label, func() { ed.buffer.chooseEnd(d.End) }))
 		}
-
-		label := phrase.T("wordcheck.end.last_day", "Day", pb.office.momentInSentence(d.End, dayEnd))
-		if d.Period != "" {
-			label = phrase.T("wordcheck.end.event", "When", pb.office.typedPeriod(ed.eventOf(d)))
-		}
-		all = append(all, pb.Button("end_date"+strconv.Itoa(len(all)), label, func() {
-			ed.setDate(d)
-			ed.markChanged()
-			if w.awaitsEnd() { // setting the event's date has not given the item an end
-				ed.chooseEnd(d.End, false /* forEver */)
-			}
-			pb.saver.save(ed.furthestPhase())
-		}))
 	}
 	return all
+}
+
+// isDateOfEvent reports whether a date of the text should become the date that the slide shows,
+// rather than only the last day of showing. It should not if the text names it in passing, if the
+// form has no field for it, or if the item has a date or an end already. The period of a warning is
+// never named in passing.
+func (it editedItem) isDateOfEvent(d pastetext.Date) bool {
+	w := it.buffer
+	if d.Period == "" || !it.takesDate() || w.hasDate() || !w.awaitsEnd() {
+		return false
+	}
+	return w.openWarning() != nil || !pastetext.IsIncidental(d, it.titleAndText(), it.office.local(it.office.now))
+}
+
+// endWithEvent makes a date the event's. If that implies no end, the item ends on its last day.
+func (it editedItem) endWithEvent(d pastetext.Date) {
+	it.setDate(d)
+	if it.office.derived(*it.buffer).awaitsEnd() {
+		it.buffer.chooseEnd(d.End)
+	}
 }

@@ -26,7 +26,7 @@ func (pb *formFields) eventField() {
 		return
 	}
 
-	b := pb.field("at", pb.office.typedPeriod(*c), func(text string) phrase.Text {
+	b := pb.parsedField("at", pb.office.typedPeriod(*c), func(text string) phrase.Text {
 		next, ok := periodtext.Parse(*c, text, pb.office.local(pb.office.now))
 		var problem phrase.Text
 		if !ok { // screens show it as it was typed, unless it is too long or has the wrong weekday
@@ -108,42 +108,6 @@ func (ov *officeView) periodInFull(c signage.Content) phrase.Text {
 		period = ov.sentences(period, phrase.T("period.begun"))
 	}
 	return period
-}
-
-// setEvent copies the event's time from to. Unless the item has its own end, it then ends with the
-// event: HasImpliedEnd is set, and the caller's markChanged computes that end.
-//
-// An end that was stored earlier gives way in two cases: the event now lasts "until further
-// notice", or it had no end and now gets one. For example, an outage was put up for a week, and
-// the user then learns that it ends tonight. An end that the user has typed in this draft stays.
-// For a stored end that would miss the event, see movedEnd.
-func (ed *editor) setEvent(to signage.Content) {
-	e := &ed.buffer.Edition
-	hadEventsEnd := !e.ForEver && !ed.buffer.Endless && e.Schedule.Until == ed.office.eventEnd(&e.Content)
-	becomesEndless := isDatedFurtherNotice(&to) && !isDatedFurtherNotice(&e.Content) && !e.HidesOthers()
-	item, isSaved := ed.office.signage.Item(ed.buffer.Item)
-	getsItsEnd := isSaved && ed.office.eventEnd(&to) != 0 && ed.buffer.hasProvisionalEnd(item.Edition(), ed.office.zone)
-	hasStoredEnd := isSaved && ed.followsStoredEnd(item.Edition())
-	if hasStoredEnd {
-		e.Schedule.Until = ed.office.movedEnd(item.Edition(), &to)
-	}
-
-	shouldFollow := hadEventsEnd && !hasStoredEnd || becomesEndless || getsItsEnd
-	if shouldFollow && ed.buffer.Typed["until"].Text == "" {
-		ed.buffer.HasImpliedEnd = true
-		delete(ed.buffer.Typed, "until")
-	}
-
-	e.Content.At, e.Content.Until = to.At, to.Until
-	e.Content.Timing = to.Timing
-}
-
-// hasProvisionalEnd reports whether the edited item still has the end that was chosen for an
-// outage, or for something with a first day, before anybody knew when that would be over.
-func (w EditBuffer) hasProvisionalEnd(saved *signage.Edition, zone *time.Location) bool {
-	c := saved.Content
-	wasOpen := (c.Kind == signage.Outage || c.At != 0) && periodtext.End(c, zone) == 0
-	return wasOpen && saved.Schedule.Until == w.Edition.Schedule.Until && !w.Endless
 }
 
 // eventEnd returns when what is announced is over, or zero if it lasts until it is taken down.

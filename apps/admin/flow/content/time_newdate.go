@@ -11,13 +11,13 @@ import (
 
 // movedEvent returns the published content of the edited item, and whether the user has given its
 // event another beginning.
-func (ed *editor) movedEvent() (published signage.Content, isMoved bool) {
-	item, _ := ed.office.signage.Item(ed.buffer.Item)
+func (it editedItem) movedEvent() (published signage.Content, isMoved bool) {
+	item, _ := it.office.signage.Item(it.buffer.Item)
 	if item.Live == nil {
 		return published, false
 	}
 
-	was, is := item.Live.Content, ed.buffer.Edition.Content
+	was, is := item.Live.Content, it.buffer.Edition.Content
 	isReplaced := was.At != is.At || was.Timing.AsTyped != is.Timing.AsTyped
 	return was, hasBeginning(was) && hasBeginning(is) && isReplaced
 }
@@ -26,16 +26,11 @@ func hasBeginning(c signage.Content) bool { return c.At != 0 || c.Timing.AsTyped
 
 // offersNewDate reports whether the edited item may have the stamp: its event has moved, or it was
 // saved with the stamp.
-func (ed *editor) offersNewDate() bool {
-	item, _ := ed.office.signage.Item(ed.buffer.Item)
+func (it editedItem) offersNewDate() bool {
+	item, _ := it.office.signage.Item(it.buffer.Item)
 	wasStamped := item.Revision > 0 && item.Edition().NewDate
-	_, isMoved := ed.movedEvent()
+	_, isMoved := it.movedEvent()
 	return wasStamped || isMoved
-}
-
-// syncNewDate removes the stamp if the user has gone back to the published date.
-func (ed *editor) syncNewDate() {
-	ed.buffer.Edition.NewDate = ed.buffer.Edition.NewDate && ed.offersNewDate()
 }
 
 // newDateCheckbox adds the stamp's tick box, if the stamp is offered.

@@ -32,7 +32,7 @@ func (pb *editorPages) whenForm() {
 		pb.fields.showFields()
 	}
 
-	pb.fields.field("parts", screenform.FormatHours(when.Parts), func(text string) phrase.Text {
+	pb.fields.parsedField("parts", screenform.FormatHours(when.Parts), func(text string) phrase.Text {
 		return setScheduleList(when, "editor.fault.parts", func(next *signage.Schedule) (ok bool) {
 			next.Parts, ok = screenform.ParseHours(text)
 			return ok
@@ -42,7 +42,7 @@ func (pb *editorPages) whenForm() {
 	pb.dayChoice(when)
 	pb.dropDown("repeat", pb.repeatOptions(when)).HalfWidth = true
 
-	except := pb.fields.field("except", datesText(when.Except), func(text string) phrase.Text {
+	except := pb.fields.parsedField("except", datesText(when.Except), func(text string) phrase.Text {
 		return setScheduleList(when, "editor.fault.except", func(next *signage.Schedule) (ok bool) {
 			next.Except, ok = readDates(text, pb.office.dateOf(pb.office.now))
 			return ok

@@ -4,14 +4,15 @@ import (
 	"slices"
 
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/builder"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
 
-// A unit can turn on a web page for its items, which the kiosk shows too. The editor then has a tick
-// box for it. The edited item's Audience.Web is set only while the rules would accept that, so that
-// the summary says what will be saved. If the box is ticked but the content cannot go to the web,
-// IsWebSuspended remembers the tick.
+// A unit, such as a library, can turn on a web page for its items, which the kiosk shows too. The
+// editor then has a tick box for it. The buffer stores the tick, and the edition's Audience.Web is
+// derived from it: some content cannot go to the web, such as pictures that need a consent. The
+// tick outlasts such content, so the item returns to the web when the obstacle is removed.
 
 const webLabel = "onweb.name"
 
@@ -39,62 +40,58 @@ func (w EditBuffer) whyNotOnWeb() phrase.Text {
 
 func (w EditBuffer) goesToWeb() bool { return len(w.Edition.Audience.Web) > 0 }
 
-func (w EditBuffer) isWebTicked() bool { return w.goesToWeb() || w.IsWebSuspended }
-
 // isOriginal reports whether the edited item is a new item, and no copy.
 func (w EditBuffer) isOriginal() bool { return w.Revision == 0 && w.CopyOf == nil }
 
-// withWeb returns the buffer with the web ticked or not, as far as its unit and its content allow.
-func (ov *officeView) withWeb(w EditBuffer, isTicked bool) EditBuffer {
+// withWeb returns the buffer with Audience.Web derived from its tick. A unit without the web has no
+// tick box, so the tick goes.
+func (ov *officeView) withWeb(w EditBuffer) EditBuffer {
+	w.IsWebTicked = w.IsWebTicked && !w.DeclinesWeb && ov.signage.HasWeb(w.Unit)
 	w.Edition.Audience.Web = nil
-	w.IsWebSuspended = false
-	switch {
-	case !isTicked || w.DeclinesWeb || !ov.signage.HasWeb(w.Unit):
-	case w.whyNotOnWeb().Empty():
+	if w.IsWebTicked && w.whyNotOnWeb().Empty() {
 		w.Edition.Audience.Web = []plan.UnitID{w.Unit}
-	default:
-		w.IsWebSuspended = true
 	}
 	return w
 }
 
-// syncWeb suspends or restores the web's tick after a change of the edited item.
-func (ed *editor) syncWeb() { ed.buffer = ed.office.withWeb(ed.buffer, ed.buffer.isWebTicked()) }
-
-// syncWebUnits adapts the unsaved drafts to the units that have the web now. A new item gets the
-// tick if the user has gone from it to turn the web on.
-func (ed *editor) syncWebUnits(before []plan.UnitID) {
+// onWebUnitsChanged adapts the unsaved drafts and the open item to the units that have the web now.
+// before lists the units that had it until now.
+func (ed *editor) onWebUnitsChanged(before []plan.UnitID) {
 	if ed.office.plan.Revision == 0 { // the office's state has not arrived
 		return
 	}
 
+	hasLostWeb := func(w EditBuffer) bool { return w.IsWebTicked && !ed.office.signage.HasWeb(w.Unit) }
 	for who, buffers := range ed.unsaved.drafts {
-		hasLostWeb := func(w EditBuffer) bool { return w.isWebTicked() && !ed.office.signage.HasWeb(w.Unit) }
-		if !slices.ContainsFunc(buffers, hasLostWeb) {
-			continue
+		if slices.ContainsFunc(buffers, hasLostWeb) {
+			ed.unsaved.setDrafts(who, builder.Map(buffers, ed.office.withWeb))
 		}
-		buffers = slices.Clone(buffers)
-		for i, w := range buffers {
-			buffers[i] = ed.office.withWeb(w, w.isWebTicked())
-		}
-		ed.unsaved.setDrafts(who, buffers)
 	}
-	ed.syncWeb()
 
-	isTurnedOn := ed.office.signage.HasWeb(ed.buffer.Unit) && !slices.Contains(before, ed.buffer.Unit)
+	// A new item gets the tick if the user has gone from it to turn the web on.
+	w := ed.buffer
+	isTurnedOn := ed.office.signage.HasWeb(w.Unit) && !slices.Contains(before, w.Unit)
 	cameFromEditor := ed.route.current() == pageWeb && ed.route.nav.Contains(pageEdit)
-	if isTurnedOn && cameFromEditor && ed.buffer.isOriginal() {
-		ed.buffer.DeclinesWeb = false
-		ed.buffer = ed.office.withWeb(ed.buffer, true)
-		if _, hasDraft := ed.unsaved.unsavedBuffer(ed.buffer.Item); hasDraft {
-			ed.unsaved.store(ed.office.owner, ed.buffer)
-		}
+	getsTick := isTurnedOn && cameFromEditor && w.isOriginal()
+	if getsTick {
+		w.tickWeb(true)
 	}
+
+	*w = ed.office.withWeb(*w)
+	if _, hasDraft := ed.unsaved.unsavedBuffer(w.Item); hasDraft && getsTick {
+		ed.unsaved.store(ed.office.owner, *w)
+	}
+}
+
+// tickWeb stores the user's choice.
+func (w *EditBuffer) tickWeb(on bool) {
+	w.IsWebTicked = on
+	w.DeclinesWeb = !on
 }
 
 // webChoice adds the web's tick box, or says why the item cannot go there.
 func (pb *editorPages) webChoice() {
-	w := &pb.editor.buffer
+	w := pb.editor.buffer
 	if !pb.office.signage.HasWeb(w.Unit) {
 		return
 	}
@@ -104,8 +101,7 @@ func (pb *editorPages) webChoice() {
 	}
 
 	tick := pb.Checkbox("web", webLabel, w.goesToWeb(), func(on bool) {
-		w.DeclinesWeb = !on
-		*w = pb.office.withWeb(*w, on)
+		w.tickWeb(on)
 		pb.editor.markChanged()
 	})
 	tick.Hint = phrase.T("onweb.tick_hint")

@@ -11,14 +11,14 @@ import (
 
 // webContactsPrompt asks before a table brings several new telephone numbers or mail addresses to
 // the web. Only the user knows whether they are an institution's or private.
-func (ed *editor) webContactsPrompt() (textPrompt, bool) {
-	answered := contactsOnWeb(ed.sentEdition())
-	added := slices.DeleteFunc(contactsOnWeb(&ed.buffer.Edition), func(one string) bool { return slices.Contains(answered, one) })
+func (it editedItem) webContactsPrompt() (textPrompt, bool) {
+	answered := contactsOnWeb(it.sentEdition())
+	added := slices.DeleteFunc(contactsOnWeb(&it.buffer.Edition), func(one string) bool { return slices.Contains(answered, one) })
 	return textPrompt{
 		id:        "web_contacts",
 		text:      phrase.T("onweb.contacts.question"),
 		fixLabel:  phrase.T("onweb.contacts.only_screens"),
-		fix:       func() { ed.buffer = ed.office.withWeb(ed.buffer, false) },
+		fix:       func() { it.buffer.IsWebTicked = false },
 		keepLabel: phrase.T("onweb.contacts.public"),
 	}, len(added) > 1
 }

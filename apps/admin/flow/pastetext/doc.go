@@ -1,5 +1,5 @@
 // Package pastetext analyses a text that an editor has pasted into an empty content item. It finds
-// the text's headline, its list of events and its dates, and whether it announces an outage or a
+// the text's list of events or its table, its dates, and whether it announces an outage or a
 // warning. The results are only proposals for the editor, and no word is lost or invented.
 //
 // The rules are heuristics, mostly for the Polish of official notices. Package timescan finds the
@@ -10,7 +10,8 @@
 //
 // # Files
 //
-//   - headline.go divides a text into its title and the rest, with the help of sentences.go.
+//   - proposal.go decides what a text becomes, and firstline.go cuts off its first line on request.
+//   - sentences.go finds where sentences end.
 //   - times*.go find the dates of a text and decide which of them may end its showing.
 //   - lists*.go find a programme, a table or opening hours.
 //   - mail*.go, socialpost.go, postingdate.go, dateline.go and emoji.go remove headers, greetings

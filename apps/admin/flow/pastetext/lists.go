@@ -13,7 +13,7 @@ import (
 
 // A List is a programme or a table that was found in a text.
 type List struct {
-	Parts             // the words around the rows
+	Text  string      // the words above and below the rows
 	Lines string      // the rows, in a form that package listtext reads
 	Error phrase.Text // why the lines cannot be read; empty if they can
 }
@@ -40,7 +40,7 @@ func FindProgramme(text string, atLeast int, reader listtext.Programme) (list Li
 	}
 
 	list.Lines = joinLines(lines[first : last+1])
-	list.Parts = partsAround(lines[:first], lines[last+1:])
+	list.Text = textAround(lines[:first], lines[last+1:])
 	events, problem := reader.Read(list.Lines)
 	list.Error = problem
 
@@ -139,21 +139,19 @@ func rowsAmong(lines []string, isDated func(string) bool) (first, last, count in
 	return first, last, count
 }
 
-// partsAround takes the title from the lines above a list, and leaves the rest as its text.
-func partsAround(above, below []string) Parts {
-	parts := SplitHeadline(joinLines(above))
-	parts.Text = joinLines([]string{parts.Text, Unwrapped(joinLines(below))})
-	return parts
+// textAround joins the lines above and below a list into one text.
+func textAround(above, below []string) string {
+	return joinLines([]string{Unwrapped(joinLines(above)), Unwrapped(joinLines(below))})
 }
 
-// FindTable finds the rows of a text that is meant for a table. A line above them is its title.
+// FindTable finds the rows of a text that is meant for a table. A line above them is its text.
 func FindTable(text string) (list List, found bool) {
 	lines := strings.Split(text, "\n")
 	const minRows = 2
 
 	hasHeading := !strings.ContainsAny(strings.TrimSuffix(lines[0], ":"), ";:") && !endsWithNumber.MatchString(lines[0])
 	if hasHeading {
-		list.Parts = partsAround(lines[:1], nil)
+		list.Text = textAround(lines[:1], nil)
 		lines = lines[1:]
 	}
 

@@ -23,7 +23,7 @@ func ProgrammeOfCells(text string, reader listtext.Programme) (list List, found 
 		end--
 	}
 
-	list = List{Parts: partsAround(lines[:first], lines[end:]), Lines: joinLines(lines[first:end])}
+	list = List{Text: textAround(lines[:first], lines[end:]), Lines: joinLines(lines[first:end])}
 	events, problem := reader.Read(list.Lines)
 	hasComing := slices.ContainsFunc(events, func(e signage.Event) bool { return isToCome(e, reader) })
 	return list, problem.Empty() && hasComing

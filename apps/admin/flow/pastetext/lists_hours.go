@@ -70,9 +70,8 @@ func FindHours(text string) (list List, found bool) {
 		return List{}, false
 	}
 
-	list = List{Parts: partsAround(lines[:first], lines[end:]), Lines: joinLines(lines[first:end])}
-	words := list.Title + "\n" + list.Text
-	isNotice := hasDate(words) || SuggestKind(words).Kind != ""
+	list = List{Text: textAround(lines[:first], lines[end:]), Lines: joinLines(lines[first:end])}
+	isNotice := hasDate(list.Text) || SuggestKind(list.Text).Kind != ""
 
 	grid, problem := listtext.ReadTable(list.Lines)
 	isPairs := problem.Empty() && len(grid.Header) == 2 && len(grid.Rows) == end-first

@@ -6,19 +6,17 @@ import (
 	"okienko/apps/admin/flow/pastetext"
 )
 
-// checkFrame pastes a text, and compares its title and text once its frame is left out.
+// checkFrame pastes a text, leaves out its frame, and compares its first line and the rest.
 func checkFrame(t *testing.T, pasted, want string) {
 	t.Helper()
-	got := pastetext.SplitHeadline(pasted)
-	checkWords(t, pasted, got.Title+" "+got.Text)
-	text, _ := pastetext.WithoutMailBoilerplate(got.Text)
+	text, _ := pastetext.WithoutMailBoilerplate(pastetext.Unwrapped(pasted))
 	text, _ = pastetext.WithoutPostBoilerplate(text)
-	if got.Title+"\n"+text != want {
-		t.Errorf("%q: got %+v, and %q without its frame", pasted, got, text)
+	if title, rest, _ := pastetext.CutFirstLine(text); title+"\n"+rest != want {
+		t.Errorf("%q: got %q without its frame, want %q", pasted, text, want)
 	}
 }
 
-func TestARequestToPublishIsNeverTheHeadline(t *testing.T) {
+func TestARequestToPublishIsLeftOut(t *testing.T) {
 	for _, request := range []string{
 		"Dzień dobry, proszę o zamieszczenie:",
 		"Dzień dobry, proszę wrzucić:",

@@ -2,11 +2,11 @@ package pastetext_test
 
 import (
 	"math/rand/v2"
+	"reflect"
 	"regexp"
 	"strings"
 	"testing"
 	"time"
-	"unicode/utf8"
 
 	"okienko/apps/admin/flow/listtext"
 	"okienko/apps/admin/flow/pastetext"
@@ -19,53 +19,50 @@ var now = time.Date(2026, 10, 19, 9, 0, 0, 0, time.UTC)
 
 var reader = listtext.Programme{Zone: time.UTC, Today: calendar.DateOf(now, time.UTC)}
 
-const (
-	whole      = "(whole)"
-	legalBasis = "Na podstawie art. 17 pkt 11 ustawy z dnia 27 marca 2003 r. o planowaniu i zagospodarowaniu przestrzennym zawiadamiam o wyłożeniu projektu planu."
-)
+const legalBasis = "Na podstawie art. 17 pkt 11 ustawy z dnia 27 marca 2003 r. o planowaniu i zagospodarowaniu przestrzennym zawiadamiam o wyłożeniu projektu planu."
 
-var headlines = []struct{ pasted, title, text string }{
+var firstLines = []struct{ text, title, rest string }{
 	{"Koncert kolęd", "Koncert kolęd", ""},
 	{"Bal\n\nZapraszamy!", "Bal", "Zapraszamy!"},
 	{"Uwaga na oszustów!\nNie otwieraj.", "Uwaga na oszustów!", "Nie otwieraj."},
-	{"Kasa jest dziś nieczynna.\nPrzepraszamy.", "Kasa jest dziś nieczynna", "Przepraszamy."},
+	{"kasa jest dziś nieczynna.\nPrzepraszamy.", "Kasa jest dziś nieczynna", "Przepraszamy."},
+	{"mObywatel:\nPomagamy w pokoju 4.", "mObywatel", "Pomagamy w pokoju 4."},
 	{"Kasa nieczynna do 2.11.2026 r.\nPrzepraszamy.", "Kasa nieczynna do 2.11.2026 r.", "Przepraszamy."},
-	{"Zebranie wiejskie w Łazach, 22 października, godz. 18.00", "Zebranie wiejskie w Łazach, 22 października, godz. 18.00", ""},
-	{"W dniu 24 grudnia 2026 r. Urząd Gminy będzie nieczynny dla interesantów.", "W dniu 24 grudnia 2026 r. Urząd Gminy będzie nieczynny dla interesantów", ""},
-	{"Opublikowano listę przyjętych\nWisi w holu.", "Opublikowano listę przyjętych", "Wisi w holu."},
-	{"Szanowni Państwo,\nkasa jest dziś nieczynna.\nPrzepraszamy.", "Kasa jest dziś nieczynna", "Szanowni Państwo,\nPrzepraszamy."},
-	{"U W A G A !!!\nZbiórka opon\nPrzyjmuje PSZOK.", "Zbiórka opon", "U W A G A !!!\nPrzyjmuje PSZOK."},
-	{"16 października 2026 r.\nZbiórka opon\nPrzyjmuje PSZOK.", "Zbiórka opon", "16 października 2026 r.\nPrzyjmuje PSZOK."},
-	{"Dodano: 16.10.2026 | Autor: admin\nZbiórka opon", "Zbiórka opon", "Dodano: 16.10.2026 | Autor: admin"},
-	{"Łazy, dnia 19.10.2026 r.\nOGŁOSZENIE\no naborze wniosków\nDruki są w urzędzie.", "OGŁOSZENIE o naborze wniosków", "Łazy, dnia 19.10.2026 r.\nDruki są w urzędzie."},
-	{"Ostrzeżenie Nr 45\nZjawisko/stopień zagrożenia: Silny wiatr/2", "Silny wiatr", whole},
-	{
-		"Informacja o zamknięciu ruchu od 1.12.2026r. do 4.12.2026r.\npodczas remontu ulicy Polnej w Olszynie\n\nUlica będzie zamknięta.",
-		"Informacja o zamknięciu ruchu od 1.12.2026r. do 4.12.2026r. podczas remontu ulicy Polnej w Olszynie", "Ulica będzie zamknięta.",
-	},
-	{
-		"Nowe pojemniki\nOd listopada odpady zielone będą odbierane tylko w brązowych\npojemnikach, które można dostać bez opłat w siedzibie Zakładu\nKomunalnego.\nŁazy: ul. Polna\nMysiadło: ul. Krótka",
-		"Nowe pojemniki", "Od listopada odpady zielone będą odbierane tylko w brązowych pojemnikach, które można dostać bez opłat w siedzibie Zakładu Komunalnego.\nŁazy: ul. Polna\nMysiadło: ul. Krótka",
-	},
-
-	// These have no headline.
-	{legalBasis, "", whole},
-	{"OGŁOSZENIE", "", whole},
-	{"OGŁOSZENIE\n" + legalBasis, "", whole},
-	{"OBWIESZCZENIE\nWójta Gminy Lipowo\n" + legalBasis, "", whole},
-	{"K O M U N I K A T\nUrząd Gminy informuje, że od 7 grudnia rozpocznie się przebudowa ulicy Polnej. Ruch będzie wahadłowy.", "", whole},
-	{"Zakład Komunalny informuje, że w czwartek możliwe są przerwy w dostawie wody.\nPrzepraszamy.", "", whole},
-	{"UWAGA!!! W dniu 21.10.2026 r. (środa) w godz. 8:00 - 14:00 nastąpi PRZERWA W DOSTAWIE WODY\nŁazy: ul. Polna", "", whole},
-	{"Wójt informuje:\nKasa jest nieczynna.", "", whole},
-	{"1. Otwarcie zebrania\n2. Wybór sołtysa", "", whole},
-	{"Dzień dobry, proszę o zamieszczenie:\n" + legalBasis + "\nPozdrawiam, Jan Wrona", "", whole},
+	{"OGŁOSZENIE\n" + legalBasis, "OGŁOSZENIE", legalBasis},
 }
 
-func TestATextIsDividedIntoAHeadlineAndTheRest(t *testing.T) {
-	for _, c := range headlines {
-		want := pastetext.Parts{Title: c.title, Text: strings.Replace(c.text, whole, c.pasted, 1)}
-		if got := pastetext.SplitHeadline(c.pasted); got != want {
-			t.Errorf("%q:\ngot  %+v\nwant %+v", c.pasted, got, want)
+func TestTheFirstLineIsCutOffAsATitle(t *testing.T) {
+	for _, c := range firstLines {
+		if title, rest, ok := pastetext.CutFirstLine(c.text); !ok || title != c.title || rest != c.rest {
+			t.Errorf("%q: got %q, %q and %t, want %q and %q", c.text, title, rest, ok, c.title, c.rest)
+		}
+	}
+	for _, text := range []string{"", ":\nBal", legalBasis + "\nWójt"} {
+		if title, _, ok := pastetext.CutFirstLine(text); ok {
+			t.Errorf("%q: got the title %q, want none", text, title)
+		}
+	}
+}
+
+var emptyNotice = pastetext.Target{Kind: signage.Notice, Reader: reader, MayBecomeList: true}
+
+func TestWhatAPastedTextBecomes(t *testing.T) {
+	const events = "7.11, 16:00 Warsztaty\n11.11, 18:00 Koncert"
+	const hours = "pon. - pt. 8-16\nsobota 9-13"
+	const wrapped = "Od listopada odpady zielone będą odbierane tylko w brązowych\npojemnikach, które można dostać bez opłat w siedzibie Zakładu\nKomunalnego."
+	for _, c := range []struct {
+		pasted string
+		into   pastetext.Target
+		want   pastetext.Proposal
+	}{
+		{"Listopad\n" + events + "\nWstęp wolny.", emptyNotice, pastetext.Proposal{Kind: signage.Events, Text: "Listopad\nWstęp wolny.", Rows: events}},
+		{"Biblioteka\n" + hours, emptyNotice, pastetext.Proposal{Kind: signage.Table, Text: "Biblioteka", Rows: hours}},
+		{"Pojemniki\n" + wrapped, emptyNotice, pastetext.Proposal{Kind: signage.Notice, Text: "Pojemniki\n" + strings.ReplaceAll(wrapped, "\n", " ")}},
+		{events, pastetext.Target{Kind: signage.Notice}, pastetext.Proposal{Kind: signage.Notice, Text: events}},
+		{"Cennik\nBilet; Cena\nUlgowy; 12", pastetext.Target{Kind: signage.Chart, AwaitsRows: true}, pastetext.Proposal{Kind: signage.Chart, Text: "Cennik", Rows: "Bilet; Cena\nUlgowy; 12"}},
+	} {
+		if got := pastetext.Propose(c.pasted, c.into); !reflect.DeepEqual(got, c.want) {
+			t.Errorf("%q:\ngot  %+v\nwant %+v", c.pasted, got, c.want)
 		}
 	}
 }
@@ -82,9 +79,9 @@ func count(text string) map[string]int {
 
 func TestNoWordIsLostOrInvented(t *testing.T) {
 	var pieces []string
-	for _, c := range headlines {
-		pieces = append(pieces, strings.Split(c.pasted, "\n")...)
-		pieces = append(pieces, strings.Fields(c.pasted)...)
+	for _, c := range firstLines {
+		pieces = append(pieces, strings.Split(c.text, "\n")...)
+		pieces = append(pieces, strings.Fields(c.text)...)
 	}
 	pieces = append(pieces, "7.11, 16:00 Warsztaty", "Komunikat.", "UWAGA", "o", "-")
 	random := rand.New(rand.NewPCG(1, 2))
@@ -97,13 +94,10 @@ func TestNoWordIsLostOrInvented(t *testing.T) {
 		if pasted == "" {
 			continue
 		}
-		got := pastetext.SplitHeadline(pasted)
-		if utf8.RuneCountInString(got.Title) > signage.MaxTitle {
-			t.Fatalf("%q: got the title %q", pasted, got.Title)
-		}
-		checkWords(t, pasted, got.Title+" "+got.Text)
+		got := pastetext.Propose(pasted, emptyNotice)
+		checkWords(t, pasted, got.Text+" "+got.Rows)
 		if list, found := pastetext.FindProgramme(pasted, 1, reader); found {
-			checkWords(t, pasted, list.Title+" "+list.Text+" "+list.Lines)
+			checkWords(t, pasted, list.Text+" "+list.Lines)
 		}
 	}
 }

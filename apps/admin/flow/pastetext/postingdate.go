@@ -1,6 +1,7 @@
 package pastetext
 
 import (
+	"regexp"
 	"strings"
 	"time"
 
@@ -8,12 +9,16 @@ import (
 	"okienko/office/calendar"
 )
 
+// greeting matches what opens a letter or calls for attention, and says nothing of the matter.
+var greeting = regexp.MustCompile(`(?i)^(?:(?:szanown|drog|drodz|kochan)[iaye](?: \pL+){0,4}|dzień dobry|witamy?|mieszkańcy|` +
+	`(?:uwaga[ ,!]*)+(?: mieszkańcy(?: \pL+){0,3}| kierowcy)?|ważne|pilne|przypominamy|zapraszamy|dear(?: \pL+){1,3}|attention|увага|шановні(?: \pL+){1,3})(?:[,!:.]+ *|$)`)
+
 // WithoutPostingDate removes the date of posting with which a text from a web site begins, and any
 // repetition of the title beside it. found is true if the text had such a date, and something
 // remains.
 func WithoutPostingDate(title, text string, now time.Time) (notice string, found bool) {
 	const maxLines = 6
-	opening := greeting.FindString(strings.SplitN(text, "\n", 2)[0]) // "Uwaga!" has stayed behind from the headline
+	opening := greeting.FindString(strings.SplitN(text, "\n", 2)[0]) // such as "Uwaga!" above the date
 	text = strings.TrimSpace(text[len(opening):])
 
 	for range maxLines {

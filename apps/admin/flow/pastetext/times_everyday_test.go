@@ -140,33 +140,7 @@ func TestAnUnclearPeriodStillHasAStart(t *testing.T) {
 	}
 }
 
-func TestAHeadlineEndsWithAWholePhrase(t *testing.T) {
-	for text, wrongEnd := range map[string]string{
-		"Dnia 27 listopada /piątek/godz. 9.00 odbędzie się sesja.":                                                                        "godz",
-		"Mieszkańcy kilku miejscowości w naszym powiecie powinni się przygotować na przerwy w dostawie prądu zaraz po długim weekendzie.": "zaraz",
-	} {
-		if title := pastetext.SplitHeadline(text).Title; strings.HasSuffix(title, wrongEnd) {
-			t.Errorf("%q: got the headline %q", text, title)
-		}
-	}
-}
-
-func TestAnIdiomAfterAnInvitationIsNoHeadline(t *testing.T) {
-	const opening = "Burmistrz Miasta i Gminy zaprasza do udziału w konsultacjach społecznych prowadzonych "
-	for _, idiom := range []string{
-		"na podstawie Uchwały Nr 12 Rady Miejskiej",
-		"na terenie sołectwa Nowa Wola",
-		"na temat nazwy rzeki",
-	} {
-		text := opening + idiom + ", które potrwają kilka tygodni i obejmą wszystkich mieszkańców."
-		title := pastetext.SplitHeadline(text).Title
-		if title != "" && strings.HasPrefix(strings.ToLower(idiom), "na "+strings.ToLower(title)) {
-			t.Errorf("%q: got the headline %q", text, title)
-		}
-	}
-}
-
-func TestTheFrameOfAMailIsNeverItsHeadline(t *testing.T) {
+func TestTheFrameOfAMailIsLeftOut(t *testing.T) {
 	const notice = "Zbiórka opon\nOpony przyjmuje PSZOK."
 	for _, mail := range []string{
 		"Dzień dobry Pani Ewo,\nproszę wrzucić na ekran:\n\n" + notice + "\n\nPozdrawiam\nMarek",
@@ -175,12 +149,7 @@ func TestTheFrameOfAMailIsNeverItsHeadline(t *testing.T) {
 		"Cześć Ewa!\n" + notice + "\nDzięki i pozdrawiam, Marek",
 		notice + "\nPozdrawiam serdecznie",
 	} {
-		got := pastetext.SplitHeadline(mail)
-		checkWords(t, mail, got.Title+" "+got.Text)
-		text, found := pastetext.WithoutMailBoilerplate(got.Text)
-		if !found || got.Title+"\n"+text != notice {
-			t.Errorf("%q: got %+v, and %q without its frame", mail, got, text)
-		}
+		checkFrame(t, mail, notice)
 	}
 }
 

@@ -5,6 +5,7 @@ package contenttest
 
 import (
 	"crypto/sha256"
+	"encoding/json"
 	"fmt"
 	"image"
 	"path"
@@ -129,7 +130,17 @@ func (w *Window) Restart() {
 		w.State.Machines.Machines = append([]machines.Machine{{ID: "a", Name: "Biuro", Role: machines.Admin, Keeps: true}}, w.State.Machines.Machines...)
 	}
 
-	w.Model = flow.New(flow.Config{Languages: []string{"pl", "en", "uk"}, Zone: Zone, Self: "a", ContentDrafts: w.Saved, Templates: w.Templates})
+	// The drafts are read back as they are from the disk.
+	var drafts content.Drafts
+	stored, err := json.Marshal(w.Saved)
+	if err == nil {
+		err = json.Unmarshal(stored, &drafts)
+	}
+	if err != nil {
+		w.t.Fatal(err)
+	}
+
+	w.Model = flow.New(flow.Config{Languages: []string{"pl", "en", "uk"}, Zone: Zone, Self: "a", ContentDrafts: drafts, Templates: w.Templates})
 	w.Send(feed.Tick{Now: w.Now}, feed.Contact{Current: true}, flow.ClientNamed{Client: "w"}, feed.Update{State: w.State, Now: w.Now})
 }
 
