@@ -13,6 +13,9 @@ import (
 	"okienko/office/queue"
 )
 
+// All the manager's actions share one form, of which each action uses a few fields. This file has
+// that form, and the controls that several actions need: a duration, and a text for residents.
+
 // form holds the input for an action.
 type form struct {
 	duration       time.Duration     // of a stop, a message or help
@@ -51,7 +54,7 @@ func (m Model) newForm(a actionKind) form {
 	case stopTickets:
 		f.services = m.shownServices()
 	case resumeTickets:
-		f.services = m.servicesToResume()
+		f.services = m.servicesToResume(m.shownServices())
 	case changeHours:
 		f.hours = calendartext.FormatHours(m.office.Queue.Day.Span(m.cfg.Zone))
 	case showMessage, startHelp:
@@ -98,8 +101,6 @@ func (m Model) until() queue.Moment {
 	return m.now.Add(m.form.duration)
 }
 
-func (m Model) hasDuration() bool { return m.form.duration != noDuration }
-
 // addTextFields adds the fields for a text shown to residents, one per language, each with its length.
 func (pb *pageBuilder) addTextFields(label string) {
 	for i, lang := range plan.Languages(pb.office.Queue.Plan.Language) {
@@ -130,4 +131,9 @@ func isTooLong(n plan.Names) bool {
 		}
 	}
 	return false
+}
+
+// tidied returns a text for residents without stray spaces, in each language.
+func tidied(n plan.Names) plan.Names {
+	return plan.Names{PL: plan.Tidy(n.PL), EN: plan.Tidy(n.EN), UK: plan.Tidy(n.UK)}
 }

@@ -80,11 +80,10 @@ func (m Model) hoursDecision() decision {
 	}
 
 	d := decision{
-		addFields: (*pageBuilder).addHoursField,
-		commands:  []office.Command{change},
-		done:      phrase.T("now.done.hours", "Hours", calendartext.FormatHours(hours)),
-		undo:      []office.Command{queue.ChangeHours(s.Day.Again())},
-		undone:    phrase.T("now.done.hours", "Hours", calendartext.FormatHours(before)),
+		commands: []office.Command{change},
+		done:     phrase.T("now.done.hours", "Hours", calendartext.FormatHours(hours)),
+		undo:     []office.Command{queue.ChangeHours(s.Day.Again())},
+		undone:   phrase.T("now.done.hours", "Hours", calendartext.FormatHours(before)),
 		isInEffect: func(s *queue.State) bool {
 			if s.Day.Amended != nil { // undoing would override a later entry
 				return false

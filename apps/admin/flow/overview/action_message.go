@@ -15,6 +15,9 @@ import (
 	"okienko/office/queue"
 )
 
+// The manager can show a message on the displays of one hall (a waiting room) or of all halls, such
+// as "Card payments do not work". This file has that action, and the action that removes the message.
+
 // hallChoices returns the possible targets of a message: all halls together, if there are several, then
 // each hall.
 func (m Model) hallChoices() [][]plan.HallID {
@@ -87,9 +90,8 @@ func (m Model) shownMessages() (list []queue.Message) {
 // showMessageDecision returns the decision to show a message in halls.
 func (m Model) showMessageDecision() decision {
 	d := decision{
-		addFields: (*pageBuilder).addMessageFields,
-		done:      phrase.T("now.done.message"),
-		undone:    phrase.T("now.done.clear"),
+		done:   phrase.T("now.done.message"),
+		undone: phrase.T("now.done.clear"),
 	}
 	if len(m.shownMessages()) > 0 {
 		d.undone = phrase.T("now.done.message_before")

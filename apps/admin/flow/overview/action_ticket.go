@@ -5,7 +5,6 @@ import (
 
 	"okienko/internal/text/phrase"
 	"okienko/office"
-	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -78,14 +77,4 @@ func (m Model) freeDeskDecision() decision {
 		d.effects = append(d.effects, phrase.T("now.effect.leave_in_hand", "Number", t.Number()))
 	}
 	return d
-}
-
-// countWaiting counts the tickets waiting for a service.
-func (m Model) countWaiting(id plan.ServiceID) (n int) {
-	m.office.Queue.Live(func(t queue.Ticket) {
-		if t.Service == id && t.Phase == queue.Waiting {
-			n++
-		}
-	})
-	return n
 }

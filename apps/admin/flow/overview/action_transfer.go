@@ -12,6 +12,9 @@ import (
 	"okienko/office/queue"
 )
 
+// The manager can transfer a waiting ticket (m.ticket) to another service, to one desk or to one
+// person. This file has the form of that action, and the decision that results from it.
+
 // destinationKind says whether a ticket is transferred to a service, a desk or a person.
 type destinationKind string
 
@@ -127,7 +130,6 @@ func (m Model) transferDecision() decision {
 	at := slices.IndexFunc(all, func(d destination.Target) bool { return d.ID() == m.form.to })
 	if at < 0 { // This command is never sent. It only serves to check the user's right.
 		return decision{
-			addFields:  (*pageBuilder).addTransferFields,
 			inputError: phrase.T("now.fault_to"),
 			commands:   []office.Command{queue.TransferTicket{Ticket: t.ID, Service: t.Service}},
 		}
@@ -135,7 +137,6 @@ func (m Model) transferDecision() decision {
 
 	to := all[at]
 	d := m.describeTransfer(t, to)
-	d.addFields = (*pageBuilder).addTransferFields
 	d.effects = append(d.effects, phrase.T("now.effect.move_ask"))
 	d.commands = []office.Command{queue.TransferTicket{
 		Ticket:   t.ID,
@@ -152,8 +153,6 @@ func (m Model) describeTransfer(t queue.Ticket, to destination.Target) decision 
 	config, _ := m.office.Queue.Plan.Desk(to.Desk)
 	desk, _ := m.office.Queue.Desk(to.Desk)
 	person, _ := m.office.Queue.Plan.Person(to.Person)
-
-	key := "move"
 	args := []string{
 		"Number", t.Number(),
 		"Service", m.serviceName(to.Service),
@@ -162,21 +161,23 @@ func (m Model) describeTransfer(t queue.Ticket, to destination.Target) decision 
 		"Person", person.Name,
 		"Department", m.departmentName(m.departmentOf(to.Service)),
 	}
-	more := []phrase.Text{phrase.T("now.effect.move_where", args...)}
-	switch {
-	case to.Desk != "":
-		key = "move_desk"
-		more = []phrase.Text{phrase.T("now.effect.move_for", args...), phrase.T("now.effect.move_desk_only")}
-	case to.Person != "":
-		key = "move_person"
-		more = []phrase.Text{phrase.T("now.effect.move_for", args...), phrase.T("now.effect.move_person_only")}
-		if _, isAtDesk := m.deskOf(to.Person); !isAtDesk {
-			more[1] = phrase.T("now.effect.move_person_away")
-		}
-	}
+	text := func(key string) phrase.Text { return phrase.T(key, args...) }
 
-	return decision{
-		effects: append([]phrase.Text{phrase.T("now.effect."+key, args...)}, more...),
-		done:    phrase.T("now.done."+key, args...),
+	var d decision
+	switch m.form.destinationKind {
+	case toService:
+		d.effects = []phrase.Text{text("now.effect.move"), text("now.effect.move_where")}
+		d.done = text("now.done.move")
+	case toDesk:
+		d.effects = []phrase.Text{text("now.effect.move_desk"), text("now.effect.move_for"), phrase.T("now.effect.move_desk_only")}
+		d.done = text("now.done.move_desk")
+	case toPerson:
+		caveat := phrase.T("now.effect.move_person_away")
+		if _, isAtDesk := m.deskOf(to.Person); isAtDesk {
+			caveat = phrase.T("now.effect.move_person_only")
+		}
+		d.effects = []phrase.Text{text("now.effect.move_person"), text("now.effect.move_for"), caveat}
+		d.done = text("now.done.move_person")
 	}
+	return d
 }

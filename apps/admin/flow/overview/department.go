@@ -1,15 +1,16 @@
 package overview
 
 import (
-	"slices"
-
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office/forecast"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
+
+// A department's page has three tables: its waiting tickets, its desks and its services. Picking a row
+// opens a page with that table and the row's details (see details.go), so each table takes the ID of
+// its selected row, which is empty on the department's own page.
 
 // openDepartment opens a department's page, or warns that the department no longer exists.
 func (m Model) openDepartment(id plan.DepartmentID) Model {
@@ -87,7 +88,7 @@ func (pb *pageBuilder) ticketTable(status departmentStatus, selected queue.Ticke
 	return b
 }
 
-// ticketNote returns a ticket's special status, if any.
+// ticketNote returns a ticket's special status, if any. Of several, it names the first below.
 func (m Model) ticketNote(t queue.Ticket) phrase.Text {
 	desk, _ := m.office.Queue.Plan.Desk(t.ForDesk)
 	switch {
@@ -150,41 +151,6 @@ func (m Model) deskRow(config plan.Desk, selected plan.DeskID) page.Row {
 	}
 }
 
-// deskActivity says what goes on at a desk. Several similar states are told apart:
-//
-//   - A desk is Taken if a clerk is signed in, and There if that clerk can also be reached.
-//   - Silent is the time of the last heartbeat of a desk's window that has stopped answering.
-//   - Away means that the window runs, but nobody reacts there.
-//   - m.isAway is about the calendar: the desk has a planned absence now.
-//   - Out is the note that the last clerk left on signing out, such as a time of return.
-func (m Model) deskActivity(d queue.Desk) phrase.Text {
-	s := &m.office.Queue
-	t, busy := s.InHand(d.ID)
-	switch {
-	case !d.There() && m.isAway(d.ID):
-		return phrase.T("now.at.absent")
-	case max(d.Out.Until, d.Break.Until) > m.now && d.Silent == 0:
-		return phrase.T("now.at.back_at", "Time", m.clock(max(d.Out.Until, d.Break.Until)))
-	case d.Out.NotToday:
-		return phrase.T("now.at.not_today")
-	case !d.Taken():
-		return phrase.T("now.at.nobody")
-	case d.Silent != 0:
-		return phrase.T("now.at.silent", "Time", m.clock(d.Silent))
-	case d.Away:
-		return phrase.T("now.at.away")
-	case busy && !s.Unanswered(t, m.now):
-		return phrase.T("now.at.serving", "Number", t.Number(), "Time", m.clock(m.now.Add(-s.VisitTime(t, m.now))))
-	case busy:
-		return phrase.T("now.at.called", "Number", t.Number(), "Time", m.clock(t.CalledAt))
-	case d.OnBreak() && d.Break.What == queue.BackOffice:
-		return phrase.T("now.at.back_office", "Time", m.clock(d.Break.Since))
-	case d.OnBreak():
-		return phrase.T("now.at.break", "Time", m.clock(d.Break.Since))
-	}
-	return phrase.T("now.at.free")
-}
-
 // serviceTable returns the table of a department's services. Picking a row opens the service's
 // page.
 func (pb *pageBuilder) serviceTable(status departmentStatus, selected plan.ServiceID) page.Block {
@@ -206,63 +172,4 @@ func (pb *pageBuilder) serviceTable(status departmentStatus, selected plan.Servi
 		pb.nav.Open(atService)
 	})
 	return b
-}
-
-// serviceCell shows the expected wait for a service, or else whether it issues tickets.
-func (m Model) serviceCell(status departmentStatus, id plan.ServiceID) page.Cell {
-	cell := page.Cell{Text: m.expectedWait(status, id), Order: int64(m.waits.medians[id])}
-	if text, isWarning := m.issuingText(id); isWarning {
-		cell.Text = text
-		cell.Tone = page.Bad
-	} else if cell.Text.Empty() {
-		cell.Text = text
-		cell.Tone = page.Dim
-	}
-	return cell
-}
-
-// issuingText describes whether a service is issuing tickets, and reports whether that calls for a
-// warning.
-func (m Model) issuingText(id plan.ServiceID) (phrase.Text, bool) {
-	if m.planned.Rests(id) {
-		return phrase.T("offered.resting"), false
-	}
-	if stop, stopped := m.office.Queue.Stopped(id, m.now); stopped {
-		if stop.NoEnd {
-			return phrase.T("now.stopped_no_end"), true
-		}
-		if stop.Until > 0 {
-			return phrase.T("now.stopped_until", "Time", m.clock(stop.Until)), true
-		}
-		return phrase.T("now.stopped_for_today"), true
-	}
-
-	if m.closedByAbsence(id) {
-		return m.reopeningText(id), false
-	}
-
-	offer := m.waits.offers[id]
-	if text := m.plannedText(id); offer.Refusal != nil && !text.Empty() {
-		return text, false
-	}
-
-	warningCodes := []queue.Code{queue.NoDesk, queue.TooLate, queue.QuotaUsed}
-	isWarning := offer.Refusal != nil && slices.Contains(warningCodes, offer.Refusal.Code)
-	return offerText(offer), isWarning
-}
-
-// offerText says that tickets are being issued, or why they are not.
-func offerText(o forecast.Offer) phrase.Text {
-	if o.Refusal == nil {
-		return phrase.T("now.issued")
-	}
-	switch o.Refusal.Code {
-	case queue.NoDesk:
-		return phrase.T("now.no_desk")
-	case queue.QuotaUsed, queue.TicketsEnded:
-		return phrase.T("kiosk.off_quota_used")
-	case queue.TooLate:
-		return phrase.T("kiosk.off_too_late")
-	}
-	return phrase.T("kiosk.off_now")
 }

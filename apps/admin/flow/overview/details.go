@@ -1,6 +1,7 @@
 package overview
 
 import (
+	"reflect"
 	"slices"
 
 	"okienko/internal/text/phrase"
@@ -8,6 +9,9 @@ import (
 	"okienko/internal/ui/screen"
 	"okienko/office/queue"
 )
+
+// A ticket, a service and a desk each have a page with the same layout: the department's table of them
+// on the left, and the selected one's details and actions on the right.
 
 // addDetails builds a page with a table on the left, and the details and actions of its selected
 // row on the right. Details without a value are left out.
@@ -25,12 +29,12 @@ func (pb *pageBuilder) addDetails(table page.Block, name phrase.Text, details []
 	})
 
 	// A disabled button has its reason in Detail. Neighbours with the same reason show it once.
-	lastReason := ""
+	var reasons []phrase.Text
 	for _, action := range actions {
-		if action.Detail != nil && action.Detail[0].Key != lastReason {
-			pb.SmallPrint(action.Detail[0])
-			lastReason = action.Detail[0].Key
-		}
+		reasons = append(reasons, action.Detail...)
+	}
+	for _, reason := range slices.CompactFunc(reasons, func(a, b phrase.Text) bool { return reflect.DeepEqual(a, b) }) {
+		pb.SmallPrint(reason)
 	}
 }
 
@@ -75,7 +79,7 @@ func (pb *pageBuilder) servicePage() {
 	details := []page.Row{
 		{Text: phrase.T("now.fact_issued"), End: issuing, Warn: isWarning},
 		detailRow("now.do.hours", pb.hoursText(pb.service)),
-		detailRow("now.head.waiting", phrase.Plural("common.people", pb.countWaiting(pb.service))),
+		detailRow("now.head.waiting", phrase.Plural("common.people", countWaiting(&pb.office.Queue, pb.service))),
 		detailRow("now.head.wait", pb.expectedWait(status, pb.service)),
 	}
 

@@ -20,6 +20,6 @@
 //     service or a desk.
 //   - action*.go confirm, send and undo the manager's actions.
 //   - stop*.go stop and resume the issuing of tickets.
-//   - help_*.go let one department serve another's queue, and advice.go proposes such a move.
+//   - help_*.go let one department serve another's queue, and advice*.go propose such a move.
 //   - warnings*.go report queues that nobody calls.
 package overview

@@ -17,15 +17,16 @@ import (
 // The desks' live states (s.Desks) and their settings (s.Plan.Desks) have the same order, so one
 // index serves both.
 
-// addHelpNotes shows all help between departments, however it began: one note for each pair.
-func (pb *pageBuilder) addHelpNotes() {
-	s := &pb.office.Queue
+// helpInterventions returns a note for each pair of departments with help going on, however it began.
+// Automatic help comes and goes. Its notes go last, so that they do not move the other notes' buttons.
+func (m Model) helpInterventions() []intervention {
+	s := &m.office.Queue
 	if !s.Day.Open {
-		return
+		return nil
 	}
 
-	active := s.HelpingNow(pb.now)
-	var automatic []intervention
+	active := s.HelpingNow(m.now)
+	var byStaff, automatic []intervention
 	for _, helper := range s.Plan.Departments {
 		for _, helped := range s.Plan.Departments {
 			if helper.ID == helped.ID {
@@ -34,24 +35,16 @@ func (pb *pageBuilder) addHelpNotes() {
 
 			pair := helpPair{helper: helper.ID, helped: helped.ID}
 			_, isOrdered := s.OrderedHelp(helper.ID, helped.ID)
-			chosenAt := pb.desksThatChose(pair)
-
-			// The literal leaves Opened false, so it matches only help that has begun
-			// automatically.
-			isNeeded := slices.Contains(active, queue.Helping{Department: helper.ID, Helps: helped.ID})
-			switch {
-			case isOrdered || chosenAt != nil:
-				pb.addInterventionNote(pb.helpIntervention(pair, chosenAt))
-			case isNeeded && pb.hasHelpingDesk(pair):
-				automatic = append(automatic, pb.helpIntervention(pair, nil))
+			chosenAt := m.desksThatChose(pair)
+			isAutomatic := slices.Contains(active, queue.Helping{Department: helper.ID, Helps: helped.ID, Opened: false})
+			if isOrdered || chosenAt != nil {
+				byStaff = append(byStaff, m.helpIntervention(pair, chosenAt))
+			} else if isAutomatic && m.hasHelpingDesk(pair) {
+				automatic = append(automatic, m.helpIntervention(pair, nil))
 			}
 		}
 	}
-
-	// Automatic help comes and goes. Its notes go last, so that they do not move the other notes' buttons.
-	for _, help := range automatic {
-		pb.addInterventionNote(help)
-	}
+	return append(byStaff, automatic...)
 }
 
 // desksThatChose returns the desks whose clerks have ticked the help themselves.

@@ -80,7 +80,7 @@ type Model struct {
 	action        actionKind
 	form          form
 	formCount     int // how many forms have been opened
-	last          lastJob
+	last          lastAction
 }
 
 // New returns the initial model.
@@ -95,7 +95,7 @@ func Update(m Model, msg any, env section.Env) (Model, []Intent) {
 	m.client = env.Client
 	if env.User != "" && env.User != m.user { // another person begins at the overview, with nothing to undo
 		m.user = env.User
-		m.last = lastJob{}
+		m.last = lastAction{}
 		m.nav.GoHome()
 	}
 

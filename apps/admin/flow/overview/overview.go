@@ -42,7 +42,7 @@ func (pb *pageBuilder) overviewPage() {
 	pb.addDepartmentTable()
 	pb.UseColumn(&pb.Page.Top)
 	pb.AddAll(pb.entryNotes(isAboutQueues)...)
-	pb.addInterventionNotes()
+	pb.addInterventionNotes(pb.interventions())
 
 	// The advice appears unasked, so it comes last. Its button must not take the place of a button
 	// that the user is about to click.
@@ -50,7 +50,7 @@ func (pb *pageBuilder) overviewPage() {
 
 	// Help can begin and end automatically. Its notes are below the table, so that the rows stay in place.
 	pb.UseColumn(&pb.Page.Bottom)
-	pb.addHelpNotes()
+	pb.addInterventionNotes(pb.helpInterventions())
 	pb.AddAll(pb.todayBlocks()...)
 }
 

@@ -6,7 +6,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office/booking"
-	"okienko/office/queue"
 	"okienko/office/stats"
 )
 
@@ -39,11 +38,6 @@ func (pb *pageBuilder) todayBlocks() []page.Block {
 		return []page.Block{{Kind: page.SecondaryText, Text: phrase.T("now.figures.no_right")}}
 	}
 	return []page.Block{{Kind: page.Stats, ID: CardsID, Rows: pb.cards()}, pb.ticketsByHour()}
-}
-
-func (m Model) minuteOfDay(at queue.Moment) int {
-	hour, minute, _ := at.Time().In(m.cfg.Zone).Clock()
-	return minutesPerHour*hour + minute
 }
 
 // chartHours returns the first and last hour of the chart. They span today's opening hours and any

@@ -12,6 +12,10 @@ import (
 	"okienko/office/stats"
 )
 
+// The overview compares today's tickets and waits with those of a usual day. The members (the office's
+// always-on computers) count the figures. This file asks them for a report of each day, and keeps the
+// answers. overview_cards.go draws them.
+
 // Count is an intent that asks the members for the statistics of single days, today first. The
 // result is [Counted].
 type Count struct{ Days []stats.Query }

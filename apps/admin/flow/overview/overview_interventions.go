@@ -39,24 +39,39 @@ func (m Model) interventions() (all []intervention) {
 	return append(all, m.messageInterventions()...)
 }
 
+// requestState says what has become of the manager's request that a desk should open or call. Its value
+// is the last part of a catalogue key. Besides the two constants, it can be any queue.Request's Fate.
+type requestState string
+
+const (
+	requestExpired requestState = "expired" // its time is up, and the desk has neither met nor declined it
+	requestUnseen  requestState = "unseen"  // the desk's window has not confirmed that it shows the request
+)
+
+func requestStateOf(r queue.Request, now queue.Moment) requestState {
+	isAnswered := r.Fate == queue.RequestMet || r.Fate == queue.RequestDeclined
+	if !isAnswered && !r.Stands(now) {
+		return requestExpired
+	}
+	if r.Fate == queue.RequestSent && now.Since(r.At) >= requestShownTimeout {
+		return requestUnseen
+	}
+	return requestState(r.Fate)
+}
+
 // requestIntervention reports the progress of a request that a desk should open or call.
 func (m Model) requestIntervention(r queue.Request) intervention {
-	note := intervention{id: "withdraw:" + string(r.Desk)}
-	outcome := string(r.Fate)
+	state := requestStateOf(r, m.now)
 	desk := m.deskNumber(r.Desk)
-	switch {
-	case r.Fate == queue.RequestMet:
-	case r.Fate == queue.RequestDeclined:
-		note.severity = page.Warning
-	case !r.Stands(m.now):
-		note.severity = page.Warning
-		outcome = "expired"
-	case r.Fate == queue.RequestSent && m.now.Since(r.At) >= requestShownTimeout:
-		note.severity = page.Warning
-		outcome = "unseen"
+	note := intervention{
+		id:   "withdraw:" + string(r.Desk),
+		text: phrase.T("advice.request."+string(state), "Desk", desk, "Time", m.clock(r.Over())),
 	}
-	note.text = phrase.T("advice.request."+outcome, "Desk", desk, "Time", m.clock(r.Over()))
 
+	switch state {
+	case requestExpired, requestUnseen, requestState(queue.RequestDeclined):
+		note.severity = page.Warning
+	}
 	if r.Stands(m.now) {
 		note.label = phrase.T("advice.do.withdraw")
 		note.undo = decision{
@@ -67,16 +82,13 @@ func (m Model) requestIntervention(r queue.Request) intervention {
 	return note
 }
 
-func (pb *pageBuilder) addInterventionNotes() {
-	for _, item := range pb.interventions() {
-		pb.addInterventionNote(item)
-	}
-}
-
-func (pb *pageBuilder) addInterventionNote(item intervention) {
-	note := pb.Add(page.Block{Kind: page.Note, ID: "note_" + item.id, Severity: item.severity, Text: item.text})
-	if item.undo.commands != nil {
-		undo := pb.Button(item.id, item.label, func() { pb.sendAtOnce(item.undo) })
-		note.Items = []screen.Item{disabledBy(pb.whyForbidden(item.undo), undo)}
+// addInterventionNotes adds a note for each intervention, with a button if it can be ended.
+func (pb *pageBuilder) addInterventionNotes(all []intervention) {
+	for _, item := range all {
+		note := pb.Add(page.Block{Kind: page.Note, ID: "note_" + item.id, Severity: item.severity, Text: item.text})
+		if item.undo.commands != nil {
+			undo := pb.Button(item.id, item.label, func() { pb.sendAtOnce(item.undo) })
+			note.Items = []screen.Item{disabledBy(pb.whyForbidden(item.undo), undo)}
+		}
 	}
 }

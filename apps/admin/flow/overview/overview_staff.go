@@ -10,6 +10,9 @@ import (
 	"okienko/office/queue"
 )
 
+// The overview's last column says who works in a department, as in
+// "2 of 3 · Anna K. (break until 10:15), Jan Nowak, Ewa Lis".
+
 // maxStaffLength is how many characters fit in the overview's column of clerks on the most common
 // screen.
 const maxStaffLength = 66
@@ -23,19 +26,15 @@ type clerk struct {
 // staffText says how many of a department's desks are open, who is not calling and until when, and who works.
 // A long line first shortens the surnames, and then counts the last clerks in place of naming them.
 func (m Model) staffText(status departmentStatus) phrase.Text {
-	clerks := m.clerksOf(status.ID)
+	notCalling, calling := m.clerksOf(status.ID)
+	clerks := slices.Concat(notCalling, calling)
 	count := outOf(status.openDesks, status.desks)
-	fits := func(line phrase.Text) bool { return utf8.RuneCountInString(line.Literal) <= maxStaffLength }
-
-	// Try all the full names first. Then shorten the surnames, and name one clerk fewer each time.
-	// Clerks who are not calling come first in the list and are always named, so the loop ends on
-	// reaching one of them, even if the line is still too long.
 	line := m.joined(count, m.clerkList(clerks, len(clerks), false /* isShort */))
-	for named := len(clerks); named > 0 && !fits(line); named-- {
+
+	// The clerks who are not calling are always named, even if the line is then too long.
+	fewestNamed := max(1, len(notCalling))
+	for named := len(clerks); named >= fewestNamed && utf8.RuneCountInString(line.Literal) > maxStaffLength; named-- {
 		line = m.joined(count, m.clerkList(clerks, named, true /* isShort */))
-		if !clerks[named-1].whyNotCalling.Empty() {
-			break
-		}
 	}
 	return line
 }
@@ -61,10 +60,8 @@ func (m Model) clerkList(clerks []clerk, named int, isShort bool) phrase.Text {
 	return phrase.Literal(names)
 }
 
-// clerksOf returns the clerks who are at a department's desks or are expected back. The clerks who
-// are not calling come first.
-func (m Model) clerksOf(id plan.DepartmentID) []clerk {
-	var notCalling, calling []clerk
+// clerksOf returns the clerks who are at a department's desks or are expected back.
+func (m Model) clerksOf(id plan.DepartmentID) (notCalling, calling []clerk) {
 	for _, config := range m.office.Queue.Plan.Desks {
 		if config.Department != id {
 			continue
@@ -83,7 +80,7 @@ func (m Model) clerksOf(id plan.DepartmentID) []clerk {
 			calling = append(calling, c)
 		}
 	}
-	return slices.Concat(notCalling, calling)
+	return notCalling, calling
 }
 
 // whyNotCalling says what keeps a desk's clerk from calling. It is empty if the clerk is working,

@@ -30,11 +30,14 @@ func (i *issuance) add(o forecast.Offer) {
 // isCutOff reports whether no ordinary ticket is issued, and the length of the queue is a cause.
 func (i issuance) isCutOff() bool { return i.anyTooLate && i.refused == i.services }
 
-// notice says that the kiosk turns people away by itself. It is empty if the only causes are hours,
+// turnsAway reports whether the kiosk turns people away by itself, and not only because of hours,
 // stops and desks, which the manager has chosen.
+func (i issuance) turnsAway() bool { return i.anyTooLate || i.anySoldOut }
+
+// notice says how the kiosk turns people away by itself. It is empty if it does not.
 func (i issuance) notice() phrase.Text {
 	switch {
-	case !i.anyTooLate && !i.anySoldOut:
+	case !i.turnsAway():
 		return phrase.Text{}
 	case i.refused < i.services:
 		return phrase.T("now.refused_some", "Number", itoa(i.refused), "All", itoa(i.services))

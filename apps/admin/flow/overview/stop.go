@@ -10,19 +10,20 @@ import (
 	"okienko/office/queue"
 )
 
-// A stop ends the issuing of a service's tickets, for a while or for the rest of the day. Depending
-// on the answers in the form, it has one of three results. A plain stop withdraws the appointments
-// that it concerns, and a pause keeps them. If serving stops too and appointments are not kept, a
-// calendar entry closes the services instead (see stop_closure.go).
+// A stop ends the issuing of tickets for a department or some of its services. This file turns what
+// the manager has asked for, a [stopRequest], into commands, and describes their effects.
 //
-// The chosen services are all of the department's, or those that are ticked in the form.
-// chosenText takes two catalogue keys, and uses the second for the whole department.
+// The office keeps a queue.Stop for each stopped service. Its Pause says that appointments stay valid,
+// and its NoEnd that nobody knows how long it will last. A stop with ByDesks was not ordered, but
+// follows from the clerks' breaks or signing out.
 
-// stopDecision returns the decision to stop the tickets of a department, or of some of its services.
+// stopDecision returns the decision that the stop form describes.
 func (m Model) stopDecision() decision {
-	d := m.baseStopDecision(m.keepsAppointments())
-	d.addFields = (*pageBuilder).addStopFields
-	d.inputError = m.stopError()
+	r := m.stopRequest()
+	concerned := m.countConcerned(r)
+	d := m.decisionToStop(r, r.kind(concerned))
+
+	d.inputError = r.inputError(concerned)
 	if d.inputError.Empty() && len(d.commands) == 0 {
 		d.inputError = phrase.T("now.fault_stopped_already")
 	}
@@ -32,52 +33,51 @@ func (m Model) stopDecision() decision {
 	return d
 }
 
-// baseStopDecision returns the decision for the stop form, without its fields and validation.
-// keepAppointments says whether appointments stay valid or are withdrawn.
-func (m Model) baseStopDecision(keepAppointments bool) decision {
-	d := decision{
-		effects: []phrase.Text{m.stopHeadline()},
-		done:    m.chosenText("now.done.stop", "now.done.shut"),
-		undone:  m.chosenText("now.done.resume", "now.done.reopen"),
+// decisionToStop returns the decision to carry out r as a stop of the given kind. It validates nothing.
+func (m Model) decisionToStop(r stopRequest, kind stopKind) decision {
+	var d decision
+	switch kind {
+	case closingStop:
+		d = m.decisionToClose(r)
+	case plainStop, pausingStop:
+		stop := queue.Stop{Reason: r.reason, Until: r.until, Pause: kind == pausingStop, NoEnd: r.duration == unknownDuration}
+		d = decisionToSetStops(&m.office.Queue, m.now, r.services, stop)
+		d.effects = m.stopEffects(r.services, stop)
 	}
 
-	// If serving stops and appointments are withdrawn, close the services in the calendar. If
-	// serving stops but appointments are kept, use a pause all the same, because a closure would
-	// withdraw them.
-	if m.endsServing() && !keepAppointments {
-		return m.withClosure(d)
-	}
+	d.effects = slices.Insert(d.effects, 0, m.stopHeadline(r))
+	d.done = m.textAbout(r.services, "now.done.stop", "now.done.shut")
+	d.undone = m.textAbout(r.services, "now.done.resume", "now.done.reopen")
+	return d
+}
 
-	stop := queue.Stop{
-		Reason: m.form.text,
-		Until:  m.until(),
-		Pause:  keepAppointments,
-		NoEnd:  m.form.duration == unknownDuration,
+func (m Model) stopHeadline(r stopRequest) phrase.Text {
+	switch r.duration {
+	case noDuration:
+		return m.textAbout(r.services, "now.effect.stop_ask", "now.effect.shut_ask")
+	case unknownDuration:
+		return m.textAbout(r.services, "now.effect.stop_no_end", "now.effect.shut_no_end")
+	case restOfDay:
+		return m.textAbout(r.services, "now.effect.stop", "now.effect.shut")
 	}
-	d.effects = append(d.effects, m.ticketHoldersText(stop))
-	d.effects = append(d.effects, m.pausedHelpTexts(stop)...)
+	return m.textAbout(r.services, "now.effect.stop_until", "now.effect.shut_until", "Time", m.clock(r.until))
+}
+
+// stopEffects says what a stop means for those who wait, for other departments' help, and for the desks.
+func (m Model) stopEffects(services serviceSet, stop queue.Stop) []phrase.Text {
+	effects := []phrase.Text{m.ticketHoldersText(services, stop)}
+	effects = append(effects, m.pausedHelpTexts(stop)...)
 	if stop.Pause {
-		d.effects = append(d.effects, phrase.T("now.effect.desks_resume"))
+		effects = append(effects, phrase.T("now.effect.desks_resume"))
 	}
-	return m.withStops(d, stop)
+	return effects
 }
 
-func (m Model) stopHeadline() phrase.Text {
-	switch {
-	case !m.hasDuration():
-		return m.chosenText("now.effect.stop_ask", "now.effect.shut_ask")
-	case m.form.duration == unknownDuration:
-		return m.chosenText("now.effect.stop_no_end", "now.effect.shut_no_end")
-	case m.form.duration == restOfDay:
-		return m.chosenText("now.effect.stop", "now.effect.shut")
-	}
-	return m.chosenText("now.effect.stop_until", "now.effect.shut_until", "Time", m.clock(m.until()))
-}
-
-// ticketHoldersText describes what happens to residents who already have a ticket.
-func (m Model) ticketHoldersText(stop queue.Stop) phrase.Text {
-	waiting := m.countChosenWaiting()
-	isServed := slices.ContainsFunc(m.chosenServices(), m.office.Queue.Callers(m.now).Serve)
+// ticketHoldersText describes what happens to residents who already have a ticket. The gravest
+// case comes first.
+func (m Model) ticketHoldersText(services serviceSet, stop queue.Stop) phrase.Text {
+	waiting := countWaiting(&m.office.Queue, services.ids...)
+	isServed := slices.ContainsFunc(services.ids, m.office.Queue.Callers(m.now).Serve)
 	switch {
 	case waiting == 0:
 		return phrase.T("now.nobody_waits")
@@ -91,37 +91,40 @@ func (m Model) ticketHoldersText(stop queue.Stop) phrase.Text {
 	return phrase.Plural("now.effect.stop_waiting", waiting)
 }
 
-// withStops adds to d the commands that give each chosen service the wanted stop, and their
-// undoing. A service is skipped if it already has a stop that is no pause and lasts at least as
-// long.
-func (m Model) withStops(d decision, wanted queue.Stop) decision {
+// decisionToSetStops returns the commands that give each of the services the wanted stop, and their undoing.
+func decisionToSetStops(s *queue.State, now queue.Moment, services serviceSet, wanted queue.Stop) (d decision) {
 	var changed []plan.ServiceID
-	for _, id := range m.chosenServices() {
+	for _, id := range services.ids {
+		earlier, hasEarlier := s.Stopped(id, now)
+		replacesEarlier := hasEarlier && !earlier.ByDesks // the clerks' stop stays beside the manager's
+		if replacesEarlier && !earlier.Pause && lastsUntil(earlier, wanted.Until) {
+			continue // the earlier stop already does all that is wanted
+		}
+
 		stop := wanted
 		stop.Service = id
-		earlier, stopped := m.office.Queue.Stopped(id, m.now)
-
-		// Choose how to undo the new stop. It is simply ended if there was no stop, or only the
-		// pause that follows from the clerks' breaks or signing out (ByDesks), which stays beside
-		// the manager's. Any other earlier stop is replaced, and so must be restored.
-		switch {
-		case !stopped, earlier.ByDesks:
-			d.undo = append(d.undo, queue.ResumeService{Service: id})
-		case !earlier.Pause && lastsUntil(earlier, stop.Until):
-			continue
-		default:
+		var undo office.Command = queue.ResumeService{Service: id}
+		if replacesEarlier {
 			stop.Reason = cmp.Or(stop.Reason, earlier.Reason)
-			d.undo = append(d.undo, stopCommand(earlier))
+			undo = stopCommand(earlier)
 		}
+
 		d.commands = append(d.commands, stopCommand(stop))
+		d.undo = append(d.undo, undo)
 		changed = append(changed, id)
 	}
 
-	d.isInEffect = func(s *queue.State) bool {
-		runsAgain := func(id plan.ServiceID) bool { return !isStopped(s, id) }
-		return !slices.ContainsFunc(changed, runsAgain)
-	}
+	d.isInEffect = func(s *queue.State) bool { return countStopped(s, changed) == len(changed) }
 	return d
+}
+
+func countStopped(s *queue.State, services []plan.ServiceID) (n int) {
+	for _, id := range services {
+		if isStopped(s, id) {
+			n++
+		}
+	}
+	return n
 }
 
 // lastsUntil reports whether a stop lasts at least until a moment. Zero is the end of the day.

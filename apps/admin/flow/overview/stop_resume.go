@@ -10,48 +10,35 @@ import (
 	"okienko/office/queue"
 )
 
-// ticketsAction returns the action that stops the tickets of the shown department or service. It resumes them instead if
-// staff have stopped them all, or closed it for today.
-func (m Model) ticketsAction() actionKind {
-	m = m.withServices(m.shownServices())
-	halted := m.haltedServices()
-	if len(halted) > 0 && len(halted) == len(m.chosenServices()) {
-		return resumeTickets
-	}
-	return stopTickets
-}
+// Staff can halt a service's tickets in two ways: by a stop (a queue.Stop), or by a calendar entry
+// that closes the service for today. Resuming ends both. This file has that action, and chooses
+// between the buttons that stop and that resume.
 
-// haltedServices returns the chosen services that staff have stopped, or closed for today.
-func (m Model) haltedServices() []plan.ServiceID {
+// haltedAmong returns those of the services that are stopped, or closed for today.
+func (m Model) haltedAmong(services serviceSet) (halted []plan.ServiceID) {
 	var closed []plan.ServiceID
-	for _, e := range m.closuresNow() {
+	for _, e := range m.closuresNow(services) {
 		closed = append(closed, m.office.Queue.Plan.ServicesOf(e)...)
 	}
-	return slices.DeleteFunc(m.chosenServices(), func(id plan.ServiceID) bool {
-		_, stopped := m.office.Queue.Stopped(id, m.now)
-		return !stopped && !slices.Contains(closed, id)
-	})
-}
 
-// servicesToResume returns the services that the form for resuming begins with. If some are
-// interrupted, only those are ticked, since other stops have other causes and end by themselves.
-func (m Model) servicesToResume() []plan.ServiceID {
-	m = m.withServices(m.shownServices())
-	halted := m.haltedServices()
-	isRunning := func(id plan.ServiceID) bool { return !m.office.Queue.IsInterrupted(id) }
-	if interrupted := slices.DeleteFunc(slices.Clone(halted), isRunning); len(interrupted) > 0 && !m.isDepartmentClosed() {
-		return interrupted
-	}
-	if len(halted) == 0 {
-		return m.form.services
+	for _, id := range services.ids {
+		_, isStopped := m.office.Queue.Stopped(id, m.now)
+		if isStopped || slices.Contains(closed, id) {
+			halted = append(halted, id)
+		}
 	}
 	return halted
 }
 
-// isDepartmentClosed reports whether one of today's closures names the department, which can then
-// resume only as a whole.
-func (m Model) isDepartmentClosed() bool {
-	return slices.ContainsFunc(m.withServices(nil).closuresNow(), func(e plan.CalendarEntry) bool { return e.Who.Departments != nil })
+// ticketsAction returns the action for the tickets of the shown department or service: resuming if
+// they are all halted, and otherwise stopping.
+func (m Model) ticketsAction() actionKind {
+	shown := m.servicesOf(m.shownServices())
+	halted := m.haltedAmong(shown)
+	if len(halted) > 0 && len(halted) == len(shown.ids) {
+		return resumeTickets
+	}
+	return stopTickets
 }
 
 // ticketsButtons returns the button that stops or resumes the department's tickets. While only some
@@ -59,40 +46,87 @@ func (m Model) isDepartmentClosed() bool {
 func (pb *pageBuilder) ticketsButtons(key string) []screen.Item {
 	action := pb.ticketsAction()
 	buttons := []screen.Item{pb.actionButton("shut", action, key)}
-	if action == stopTickets && len(pb.withServices(nil).haltedServices()) > 0 {
+	if action == stopTickets && len(pb.haltedAmong(pb.wholeDepartment())) > 0 {
 		buttons = append(buttons, pb.actionButton("resume", resumeTickets, ""))
 	}
 	return buttons
 }
 
-func (pb *pageBuilder) addResumeFields() {
-	if !pb.isDepartmentClosed() {
-		pb.addServiceChoice(pb.withServices(nil).haltedServices())
+// servicesToResume returns the ticks with which the form for resuming begins. shown is the service
+// whose page is open, or nil on a department's page.
+func (m Model) servicesToResume(shown []plan.ServiceID) []plan.ServiceID {
+	halted := m.haltedAmong(m.servicesOf(shown))
+	if len(halted) == 0 {
+		return shown
 	}
-	pb.addChangeButton()
+
+	// An interruption is a stop without a known end. If there are any, only they are ticked, since
+	// other stops have other causes and end by themselves.
+	isUninterrupted := func(id plan.ServiceID) bool { return !m.office.Queue.IsInterrupted(id) }
+	interrupted := slices.DeleteFunc(slices.Clone(halted), isUninterrupted)
+	if len(interrupted) > 0 && !m.isDepartmentClosed() {
+		return interrupted
+	}
+	return halted
 }
 
-// resumeDecision returns the decision to issue tickets for the chosen services again.
-func (m Model) resumeDecision() decision {
-	d := decision{
-		effects:   []phrase.Text{m.chosenText("now.effect.resume", "now.effect.reopen")},
-		addFields: (*pageBuilder).addResumeFields,
-		done:      m.chosenText("now.done.resume", "now.done.reopen"),
-		undone:    m.chosenText("now.done.stop", "now.done.shut"),
+// isDepartmentClosed reports whether one of today's closures names the department, which can then
+// resume only as a whole.
+func (m Model) isDepartmentClosed() bool {
+	namesDepartment := func(e plan.CalendarEntry) bool { return e.Who.Departments != nil }
+	return slices.ContainsFunc(m.closuresNow(m.wholeDepartment()), namesDepartment)
+}
+
+// addResumeFields adds the choice of services. For a pause, which is a stop that keeps appointments, it
+// also adds a button that leads to the stop form. The user can thus give the pause an end, or withdraw
+// its appointments, without resuming first.
+func (pb *pageBuilder) addResumeFields() {
+	if !pb.isDepartmentClosed() {
+		pb.addServiceChoice(pb.haltedAmong(pb.wholeDepartment()))
 	}
 
-	stops := m.chosenStops()
-	for _, stop := range stops {
+	ticked := pb.form.services
+	stops := pb.servicesOf(ticked).stops(&pb.office.Queue, pb.now)
+	pause := slices.IndexFunc(stops, func(stop queue.Stop) bool { return stop.Pause })
+	if pause < 0 {
+		return
+	}
+	pb.HeaderButton(pb.Button("change", phrase.T("now.do_change_stop"), func() {
+		*pb.Model = pb.openForm(stopTickets)
+		pb.form.services = ticked
+		pb.form.text = stops[pause].Reason
+	}), "")
+}
+
+// resumeDecision returns the decision to issue tickets for the ticked services again.
+func (m Model) resumeDecision() decision {
+	services := m.servicesOf(m.form.services)
+	d := decision{
+		effects: []phrase.Text{m.textAbout(services, "now.effect.resume", "now.effect.reopen")},
+		done:    m.textAbout(services, "now.done.resume", "now.done.reopen"),
+		undone:  m.textAbout(services, "now.done.stop", "now.done.shut"),
+	}
+
+	var stopped []plan.ServiceID
+	for _, stop := range services.stops(&m.office.Queue, m.now) {
+		stopped = append(stopped, stop.Service)
 		d.commands = append(d.commands, m.resumeCommands(stop.Service)...)
 		if !stop.ByDesks { // only clerks can restore their stop
 			d.undo = append(d.undo, stopCommand(stop))
 		}
 	}
 
+	reopening := m.decisionToReopen(services)
+	d.effects = append(d.effects, reopening.effects...)
+	d.commands = append(d.commands, reopening.commands...)
+	d.undo = append(d.undo, reopening.undo...)
+
+	reopenedVersion := m.office.Queue.Plan.CalendarVersion + len(reopening.commands)
 	d.isInEffect = func(s *queue.State) bool {
-		return !slices.ContainsFunc(stops, func(stop queue.Stop) bool { return isStopped(s, stop.Service) })
+		isReopened := reopening.commands == nil || s.Plan.CalendarVersion == reopenedVersion
+		return isReopened && countStopped(s, stopped) == 0
 	}
-	return m.withoutClosures(d)
+	return d
 }
 
 // resumeCommands returns one command for each stop of a service, since the clerks' stop and the
@@ -105,19 +139,4 @@ func (m Model) resumeCommands(id plan.ServiceID) []office.Command {
 		}
 	}
 	return slices.Repeat([]office.Command{queue.ResumeService{Service: id}}, stops)
-}
-
-// addChangeButton adds a button that leads from a pause to the stop form. The user can thus give
-// the pause an end, or withdraw its appointments, without resuming first.
-func (pb *pageBuilder) addChangeButton() {
-	stops := pb.chosenStops()
-	i := slices.IndexFunc(stops, func(stop queue.Stop) bool { return stop.Pause })
-	if i < 0 {
-		return
-	}
-	pb.HeaderButton(pb.Button("change", phrase.T("now.do_change_stop"), func() {
-		services := pb.form.services
-		*pb.Model = pb.openForm(stopTickets).withServices(services)
-		pb.form.text = stops[i].Reason
-	}), "")
 }

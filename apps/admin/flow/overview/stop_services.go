@@ -7,13 +7,39 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/office/plan"
+	"okienko/office/plan/edit"
 	"okienko/office/queue"
 )
 
-// Tickets are stopped and resumed for the chosen services: those in form.services, or all of the shown department's if it
-// is empty.
+// The manager stops or resumes the tickets of a whole department, or of some of its services. This file
+// has that choice. A stop is a queue.Stop: an order that one service issues no tickets for now.
 
-// shownServices returns the value of form.services for the page from which a form is opened.
+// serviceSet is the services of one department whose tickets are to be stopped or resumed.
+type serviceSet struct {
+	department plan.DepartmentID
+	ids        []plan.ServiceID // in the plan's order
+
+	// isWhole says that ids has every service of the department. A department's only service thus
+	// stands for the department, so that either page can end what the other began.
+	isWhole bool
+}
+
+// servicesOf returns the ticked services of the shown department. No tick means all of them.
+func (m Model) servicesOf(ticked []plan.ServiceID) serviceSet {
+	set := serviceSet{department: m.department, isWhole: true}
+	for _, id := range edit.ServicesOf(&m.office.Queue.Plan, m.department) {
+		if len(ticked) == 0 || slices.Contains(ticked, id) {
+			set.ids = append(set.ids, id)
+		} else {
+			set.isWhole = false
+		}
+	}
+	return set
+}
+
+func (m Model) wholeDepartment() serviceSet { return m.servicesOf(nil) }
+
+// shownServices returns the ticks with which a form begins: the service whose page is open, or none.
 func (m Model) shownServices() []plan.ServiceID {
 	if m.nav.Contains(atService) {
 		return []plan.ServiceID{m.service}
@@ -21,10 +47,48 @@ func (m Model) shownServices() []plan.ServiceID {
 	return nil
 }
 
-// withServices returns the model with other services chosen.
-func (m Model) withServices(ids []plan.ServiceID) Model {
-	m.form.services = ids
-	return m
+func (set serviceSet) has(id plan.ServiceID) bool { return slices.Contains(set.ids, id) }
+
+// subjects returns the set as a calendar entry names it.
+func (set serviceSet) subjects() plan.Subjects {
+	if set.isWhole {
+		return plan.Subjects{Departments: []plan.DepartmentID{set.department}}
+	}
+	return plan.Subjects{Services: set.ids}
+}
+
+// stops returns the stop in effect for each service that has one.
+func (set serviceSet) stops(s *queue.State, now queue.Moment) (stops []queue.Stop) {
+	for _, id := range set.ids {
+		if stop, stopped := s.Stopped(id, now); stopped {
+			stops = append(stops, stop)
+		}
+	}
+	return stops
+}
+
+// countWaiting counts the tickets that wait for any of the services.
+func countWaiting(s *queue.State, services ...plan.ServiceID) (n int) {
+	s.Live(func(t queue.Ticket) {
+		if t.Phase == queue.Waiting && slices.Contains(services, t.Service) {
+			n++
+		}
+	})
+	return n
+}
+
+// textAbout returns a text that names the set: the text departmentKey for a whole department, and
+// otherwise the text serviceKey, which has a variant "_several". args are further values of the text.
+func (m Model) textAbout(set serviceSet, serviceKey, departmentKey string, args ...string) phrase.Text {
+	if set.isWhole {
+		return phrase.T(departmentKey, append(args, "Department", m.shortNameOf(set.department))...)
+	}
+
+	if len(set.ids) > 1 {
+		serviceKey += "_several"
+	}
+	names := strings.Join(builder.Map(set.ids, m.serviceName), "; ")
+	return phrase.T(serviceKey, append(args, "Service", names)...)
 }
 
 // addServiceChoice adds the field in which some of the offered services are ticked, if there is a choice.
@@ -32,18 +96,22 @@ func (pb *pageBuilder) addServiceChoice(offered []plan.ServiceID) {
 	if len(offered) < 2 {
 		return
 	}
+	b := pb.Select("which", "now.field_which", pb.serviceOptions(offered, &pb.form.services))
+	b.MultiSelect = true
+	b.Empty = phrase.T("now.all_services")
+}
 
-	options := builder.Map(offered, func(id plan.ServiceID) builder.Option {
+// serviceOptions returns an option for each offered service, which ticks or unticks it in *ticked.
+func (pb *pageBuilder) serviceOptions(offered []plan.ServiceID, ticked *[]plan.ServiceID) []builder.Option {
+	setTicked := pb.setter(ticked)
+	return builder.Map(offered, func(id plan.ServiceID) builder.Option {
 		return builder.Option{
 			ID:     string(id),
 			Label:  phrase.Literal(pb.serviceName(id)),
-			On:     slices.Contains(pb.form.services, id),
-			Choose: func() { pb.setter(&pb.form.services)(toggled(pb.form.services, id)) },
+			On:     slices.Contains(*ticked, id),
+			Choose: func() { setTicked(toggled(*ticked, id)) },
 		}
 	})
-	b := pb.Select("which", "now.field_which", options)
-	b.MultiSelect = true
-	b.Empty = phrase.T("now.all_services")
 }
 
 // toggled returns a copy of ids with id added, or removed if it was there.
@@ -53,66 +121,4 @@ func toggled(ids []plan.ServiceID, id plan.ServiceID) []plan.ServiceID {
 		return slices.Delete(ids, i, i+1)
 	}
 	return append(ids, id)
-}
-
-func (m Model) departmentServices() (ids []plan.ServiceID) {
-	for _, s := range m.office.Queue.Plan.Services {
-		if s.Department == m.department {
-			ids = append(ids, s.ID)
-		}
-	}
-	return ids
-}
-
-// chosenServices returns the chosen services, in the plan's order.
-func (m Model) chosenServices() []plan.ServiceID {
-	return slices.DeleteFunc(m.departmentServices(), func(id plan.ServiceID) bool {
-		return len(m.form.services) > 0 && !slices.Contains(m.form.services, id)
-	})
-}
-
-// isWholeDepartment reports whether every service is chosen. A department's only service thus stands for the department, so
-// that either page can end what the other began.
-func (m Model) isWholeDepartment() bool {
-	return len(m.chosenServices()) == len(m.departmentServices())
-}
-
-func (m Model) chosenSubjects() plan.Subjects {
-	if m.isWholeDepartment() {
-		return plan.Subjects{Departments: []plan.DepartmentID{m.department}}
-	}
-	return plan.Subjects{Services: m.chosenServices()}
-}
-
-// chosenStops returns the stop in effect for each chosen service that has one.
-func (m Model) chosenStops() (stops []queue.Stop) {
-	for _, id := range m.chosenServices() {
-		if stop, stopped := m.office.Queue.Stopped(id, m.now); stopped {
-			stops = append(stops, stop)
-		}
-	}
-	return stops
-}
-
-func (m Model) countChosenWaiting() (n int) {
-	for _, id := range m.chosenServices() {
-		n += m.countWaiting(id)
-	}
-	return n
-}
-
-// chosenText returns the text with departmentKey if the whole department is chosen. Otherwise it
-// returns the text with serviceKey, to which "_several" is added for more than one service. It adds
-// the names of the services or the department to args.
-func (m Model) chosenText(serviceKey, departmentKey string, args ...string) phrase.Text {
-	if m.isWholeDepartment() {
-		department, _ := m.office.Queue.Plan.Department(m.department)
-		return phrase.T(departmentKey, append(args, "Department", m.shortName(department))...)
-	}
-
-	names := builder.Map(m.chosenServices(), m.serviceName)
-	if len(names) > 1 {
-		serviceKey += "_several"
-	}
-	return phrase.T(serviceKey, append(args, "Service", strings.Join(names, "; "))...)
 }

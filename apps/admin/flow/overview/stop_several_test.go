@@ -33,7 +33,7 @@ func withThreeServices(t *testing.T) *supervisor {
 
 func (w *supervisor) wantHalted(want ...plan.ServiceID) {
 	w.t.Helper()
-	if got := w.m.withServices(nil).haltedServices(); !slices.Equal(got, want) {
+	if got := w.m.haltedAmong(w.m.wholeDepartment()); !slices.Equal(got, want) {
 		w.t.Fatalf("got %v without tickets, want %v; the page says\n%s", got, want, w.pageText())
 	}
 }

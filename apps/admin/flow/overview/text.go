@@ -7,6 +7,8 @@ import (
 
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/builder"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -16,10 +18,25 @@ func (m Model) clock(at queue.Moment) string { return phrase.Clock(at.Time().In(
 
 // closingTime formats a closing time. Midnight is "24:00", the end of this day.
 func (m Model) closingTime(at queue.Moment) string {
-	if text := m.clock(at); text != "0:00" {
-		return text
+	if m.minuteOfDay(at) == 0 {
+		return "24:00"
 	}
-	return "24:00"
+	return m.clock(at)
+}
+
+func (m Model) minuteOfDay(at queue.Moment) int {
+	hour, minute, _ := at.Time().In(m.cfg.Zone).Clock()
+	return minutesPerHour*hour + minute
+}
+
+func (m Model) timeOfDay(at queue.Moment) calendar.TimeOfDay {
+	return calendar.TimeOfDay(m.minuteOfDay(at))
+}
+
+// isNowWithin reports whether some hours of the day include the present minute.
+func (m Model) isNowWithin(hours calendar.Span) bool {
+	now := m.timeOfDay(m.now)
+	return hours.Holds(now, now+1)
 }
 
 func (m Model) localized(n plan.Names) phrase.Text { return phrase.Literal(n.In(m.lang)) }
@@ -65,3 +82,23 @@ func (m Model) joined(texts ...phrase.Text) phrase.Text {
 }
 
 func itoa(n int) string { return strconv.Itoa(n) }
+
+// departmentOf returns the department of a service.
+func (m Model) departmentOf(id plan.ServiceID) plan.DepartmentID {
+	s, _ := m.office.Queue.Plan.Service(id)
+	return s.Department
+}
+
+func (m Model) shortNameOf(id plan.DepartmentID) string {
+	d, _ := m.office.Queue.Plan.Department(id)
+	return m.shortName(d)
+}
+
+func (m Model) deskNumber(id plan.DeskID) string {
+	desk, _ := m.office.Queue.Plan.Desk(id)
+	return itoa(desk.Number)
+}
+
+func (m Model) serviceNames(ids []plan.ServiceID) string {
+	return strings.Join(builder.Map(ids, m.serviceName), ", ")
+}

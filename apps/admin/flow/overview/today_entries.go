@@ -5,13 +5,15 @@ import (
 	"strings"
 
 	"okienko/apps/admin/flow/section"
-	"okienko/internal/text/calendartext"
 	"okienko/internal/text/hourstext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office/plan"
 )
+
+// Calendar entries, such as a closure or an absence, often explain why a queue behaves unusually. So
+// the overview and a department's page name today's entries in notes above their tables.
 
 // maxNamedEntries is how many of today's entries a note names. It counts the rest, so that the queues stay in sight.
 const maxNamedEntries = 3
@@ -90,75 +92,4 @@ func (m Model) isAboutDepartment(e *plan.CalendarEntry) bool {
 	return slices.ContainsFunc(m.office.Queue.Plan.ServicesOf(all), func(id plan.ServiceID) bool {
 		return m.departmentOf(id) == m.department
 	})
-}
-
-// longerEntry turns the form, which applies only today, into a calendar entry whose days the user
-// will fill in. It also returns the label of the button that opens the entry. e.What is empty if
-// the action has no such entry.
-func (m Model) longerEntry() (e plan.CalendarEntry, label string) {
-	e.Sentence = m.sentence()
-	label = "now.do_longer"
-
-	switch m.action {
-	case stopTickets:
-		e.What = plan.Closed
-		e.Who = m.chosenSubjects()
-	case changeHours:
-		e.What = plan.OtherHours
-		e.Who.Office = true
-		if typed, ok := calendartext.ParseHours(m.form.hours); ok && typed != m.office.Queue.Day.Span(m.cfg.Zone) {
-			e.Hours = typed
-		}
-	case showMessage:
-		e.What = plan.OnlySentence
-		e.Who = m.messageSubjects()
-	case startHelp:
-		e.What = plan.Away
-		e.Who.Desks = m.onlyDesk(m.department)
-		e.StandIns = m.onlyDesk(m.form.helper)
-		label = "now.do_stand_in"
-	}
-
-	return e, label
-}
-
-// sentence returns the form's text for residents, tidied.
-func (m Model) sentence() plan.Names {
-	return plan.Names{PL: plan.Tidy(m.form.text.PL), EN: plan.Tidy(m.form.text.EN), UK: plan.Tidy(m.form.text.UK)}
-}
-
-// messageSubjects returns the subjects of a calendar entry that replaces the form's message: the
-// chosen hall's building, or the whole office.
-func (m Model) messageSubjects() plan.Subjects {
-	p := &m.office.Queue.Plan
-	halls := m.chosenHalls()
-	if len(halls) == 1 && len(p.Sites) > 1 {
-		hall, _ := p.Hall(halls[0])
-		return plan.Subjects{Sites: []plan.SiteID{hall.Site}}
-	}
-	return plan.Subjects{Office: true}
-}
-
-// onlyDesk returns a department's desk if it has exactly one, and nil otherwise.
-func (m Model) onlyDesk(id plan.DepartmentID) (desks []plan.DeskID) {
-	for _, desk := range m.office.Queue.Plan.Desks {
-		if desk.Department == id {
-			desks = append(desks, desk.ID)
-		}
-	}
-	if len(desks) > 1 {
-		return nil
-	}
-	return desks
-}
-
-// addLongerButton adds the button that continues the action in the calendar, for more days than
-// today.
-func (pb *pageBuilder) addLongerButton() {
-	if e, label := pb.longerEntry(); e.What != "" {
-		pb.HeaderButton(pb.Button("longer", phrase.T(label), func() {
-			pb.nav.Back()
-			pb.intents = []Intent{section.OpenCalendarEntry{Entry: e}}
-		}), "")
-	}
 }

@@ -147,8 +147,8 @@ func TestReopeningLeavesALongerClosureToTheCalendar(t *testing.T) {
 	w := watchByPlan(t)
 	w.enter(plan.CalendarEntry{What: plan.Closed, Who: civil, When: calendar.Between(w.m.planned.Date, w.m.planned.Date.AddDays(3))})
 	w.open("civil")
-	if w.m.closuresNow() != nil {
-		t.Errorf("got %+v to remove, want nothing", w.m.closuresNow())
+	if w.m.closuresNow(w.m.servicesOf(w.m.form.services)) != nil {
+		t.Errorf("got %+v to remove, want nothing", w.m.closuresNow(w.m.servicesOf(w.m.form.services)))
 	}
 }
 

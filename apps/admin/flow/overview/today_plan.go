@@ -2,16 +2,18 @@ package overview
 
 import (
 	"slices"
-	"time"
 
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/hourstext"
-	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
+
+// The plan is the office's configuration, with its weekly hours and a calendar of exceptions. This file
+// answers what the plan says about today, so that the overview can tell a service that is meant to be
+// closed from one that has a problem.
 
 // plannedDay is today according to the plan and its calendar. It is computed once for each version
 // of the plan and each date.
@@ -80,48 +82,11 @@ func (m Model) plannedText(services ...plan.ServiceID) phrase.Text {
 	return phrase.Text{}
 }
 
-// reopeningText names the day on which the first of these services opens again. If no such day is
-// known, it says that they are closed, closed until further notice, or closed for good.
-func (m Model) reopeningText(services ...plan.ServiceID) phrase.Text {
-	days := plan.Days{Plan: &m.office.Queue.Plan}
-	text := phrase.T("now.state.closed")
-	var first calendar.Date
-	var gone int // how many are closed for good
-
-	// Find the earliest day of reopening. s.ForGood and s.NoEnd say that the entry which closes the
-	// service is permanent, or has no end date. For a service that an entry with an end closes,
-	// withPlannedDay has already stored the day in s.reopens.
-	for _, id := range services {
-		s := m.planned.services[id]
-		switch {
-		case s.ForGood && days.IsClosedForGood(id, m.planned.Date):
-			gone++
-			if gone == len(services) {
-				return phrase.T("differs.closed_for_good")
-			}
-		case s.NoEnd && !s.ForGood: // until further notice
-			text = phrase.T("now.state.no_end")
-		case !s.isClosedByEntry(): // s.reopens is not set yet; s is a copy
-			s.reopens = days.NextOpen(id, m.planned.Date)
-		}
-		if !s.reopens.IsZero() && (first.IsZero() || s.reopens.Before(first)) {
-			first = s.reopens
-		}
-	}
-
-	if first.IsZero() {
-		return text
-	}
-	noon := time.Date(first.Year, first.Month, first.Day, 12, 0, 0, 0, time.UTC)
-	return phrase.T("now.state.absent", "Date", i18n.DayOfMonth(m.lang, noon))
-}
-
 // isOnDuty reports whether any of these services is open now, while its building is not.
 func (m Model) isOnDuty(services []plan.ServiceID) bool {
-	minute := calendar.TimeOfDay(m.minuteOfDay(m.now))
 	return slices.ContainsFunc(services, func(id plan.ServiceID) bool {
 		s := m.planned.services[id]
-		return s.Hours.Holds(minute, minute+1) && !s.Building.Holds(minute, minute+1)
+		return m.isNowWithin(s.Hours) && !m.isNowWithin(s.Building)
 	})
 }
 
@@ -133,13 +98,11 @@ func (m Model) hoursText(id plan.ServiceID) phrase.Text {
 
 // isAway reports whether the calendar has an absence for a desk now.
 func (m Model) isAway(id plan.DeskID) bool {
-	minute := calendar.TimeOfDay(m.minuteOfDay(m.now))
-	return m.planned.Away(id).Holds(minute, minute+1)
+	return m.isNowWithin(m.planned.Away(id))
 }
 
 // isClosedNow reports whether a closure in the calendar applies to a service now, so that nobody is
 // meant to call.
 func (m Model) isClosedNow(id plan.ServiceID) bool {
-	minute := calendar.TimeOfDay(m.minuteOfDay(m.now))
-	return !m.waits.isOffered(id) && m.planned.Barred(id).Holds(minute, minute+1)
+	return !m.waits.isOffered(id) && m.isNowWithin(m.planned.Barred(id))
 }
