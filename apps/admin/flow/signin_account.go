@@ -1,8 +1,8 @@
 package flow
 
 import (
+	"okienko/apps/admin/flow/calendareditor"
 	"okienko/internal/status/feed"
-	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/people"
 )
@@ -52,7 +52,7 @@ func (m Model) changeOwnPIN() (Model, []Intent) {
 
 func (m Model) signOut() (Model, []Intent) {
 	// An unsaved entry of the calendar would be lost, so the first attempt only warns of it.
-	if warned, warns := m.warnOfUnsavedEntry(phrase.T("dates.not_signed_out")); warns {
+	if warned, warns := m.warnOfUnsavedEntry(calendareditor.SigningOut); warns {
 		return warned, nil
 	}
 

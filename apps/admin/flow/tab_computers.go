@@ -3,9 +3,9 @@ package flow
 import (
 	"slices"
 
+	"okienko/apps/admin/flow/calendareditor"
 	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/section"
-	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 )
 
@@ -43,7 +43,7 @@ func (m Model) updateComputers(msg Msg) (_ Model, intents []Intent) {
 
 	// Switching off ends the window, so it first warns of an unsaved entry of the calendar, and saves the drafts.
 	if slices.Contains(intents, Intent(computers.SwitchOff{})) {
-		if m, warns := m.warnOfUnsavedEntry(phrase.T("dates.not_switched_off")); warns {
+		if m, warns := m.warnOfUnsavedEntry(calendareditor.SwitchingOff); warns {
 			return m, nil
 		}
 		return m.afterDrafts(computers.SwitchOff{})

@@ -7,7 +7,6 @@ import (
 	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup"
-	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
 )
@@ -113,16 +112,17 @@ func (m Model) hidesCalendarEntry() bool {
 
 // warnOfUnsavedEntry shows the unsaved entry of the calendar that signing out or switching off would lose, and reports whether
 // it has done so. It warns once, so a second attempt goes through.
-func (m Model) warnOfUnsavedEntry(warning phrase.Text) (_ Model, warns bool) {
+func (m Model) warnOfUnsavedEntry(d calendareditor.Departure) (_ Model, warns bool) {
 	if m.needsSignIn() || m.screens.ShowsEmergencyPages() || !m.offers(section.Hours) {
 		return m, false
 	}
-
-	m.dates, warns = m.dates.WarnOnce(warning)
-	if warns {
-		m.tab = section.Hours
-		m.isBelowCalendar = false
-		m.search = searchState{}
+	if !m.dates.MustWarn(d) {
+		return m, false
 	}
-	return m, warns
+
+	m.dates = m.dates.Warn(d)
+	m.tab = section.Hours
+	m.isBelowCalendar = false
+	m.search = searchState{}
+	return m, true
 }

@@ -4,13 +4,10 @@ import (
 	"cmp"
 
 	"okienko/apps/admin/flow/displaced"
-	"okienko/apps/admin/flow/nav"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/plan"
-	"okienko/office/plan/edit"
 	"okienko/office/queue"
 )
 
@@ -25,7 +22,7 @@ import (
 type change struct {
 	from, to plan.CalendarEntry
 	isUndo   bool
-	closure  *change // of a second entry that closes some weekdays (see [composer.closeWeekdays]); never modified
+	closure  *change // of a second entry that closes some weekdays (see form_closeddays.go); never modified
 
 	keepsBookings bool // see [queue.SaveEntry]
 
@@ -37,6 +34,36 @@ type change struct {
 
 	before *plan.Plan // the plan to go back to; set only if the change is sent as a whole plan
 }
+
+// changeKind says what a change does.
+type changeKind int
+
+const (
+	addition    changeKind = iota // to is a new entry
+	removal                       // from goes
+	replacement                   // to takes the place of from, under the same ID
+	conversion                    // from is dates in the legacy fields, which become the entry to
+	legacyEdit                    // edit modifies the legacy fields
+)
+
+func (c change) kind() changeKind {
+	if c.edit != nil {
+		return legacyEdit
+	}
+	if c.to.ID == "" {
+		return removal
+	}
+	if c.from.ID == "" {
+		return addition
+	}
+	if c.from.ID.IsOld() {
+		return conversion
+	}
+	return replacement
+}
+
+// savesClosure reports whether c also saves a closure of some weekdays.
+func (c change) savesClosure() bool { return c.closure != nil && c.closure.to.ID != "" }
 
 func (c change) isZero() bool { return c.from.ID == "" && c.to.ID == "" && c.edit == nil }
 
@@ -57,25 +84,23 @@ func (m *Model) affectedAppointments(c change) displaced.Calendar {
 	return m.appointments.OnDates(func(date calendar.Date) bool { return date == today || c.mayAffect(date) })
 }
 
-// planAfter returns the plan as it would be after c. The current plan is not modified. An entry ID
-// for which IsOld is true refers to dates in the plan's legacy fields.
+// planAfter returns the plan as it would be after c. The current plan is not modified.
 func (m *Model) planAfter(c change) *plan.Plan {
 	p := *m.plan
 	if c.closure != nil {
 		p = *m.planAfter(*c.closure)
 	}
 
-	switch {
-	case c.edit != nil:
+	switch c.kind() {
+	case legacyEdit:
 		c.edit(&p)
-	case c.to.ID == "": // a removal
+		return &p
+	case removal:
 		return p.WithoutEntry(c.from.ID)
-	case c.from.ID.IsOld(): // legacy dates become a calendar entry, with another ID
+	case conversion:
 		return p.WithoutEntry(c.from.ID).WithEntry(c.to)
-	default:
-		return p.WithEntry(c.to)
 	}
-	return &p
+	return p.WithEntry(c.to)
 }
 
 // commandFor returns the command that carries out c, without c.closure. A change to the legacy
@@ -83,14 +108,14 @@ func (m *Model) planAfter(c change) *plan.Plan {
 func (m *Model) commandFor(c change) office.Command {
 	// The office compares the version to detect that somebody else has changed the entry meanwhile.
 	c.to.Version = c.from.Version
-	switch {
-	case c.edit != nil:
+	switch c.kind() {
+	case legacyEdit:
 		p := m.planAfter(c)
 		p.Revision = m.plan.Revision + 1
 		return queue.AdoptPlan{Plan: *p, KeepBookings: c.keepsBookings}
-	case c.to.ID == "":
+	case removal:
 		return queue.RemoveEntry{Entry: c.from.ID, Version: c.from.Version, KeepBookings: c.keepsBookings}
-	case c.from.ID.IsOld():
+	case conversion:
 		return queue.SaveEntry{Entry: c.to, Replaces: c.from.ID, KeepBookings: c.keepsBookings}
 	}
 	return queue.SaveEntry{Entry: c.to, KeepBookings: c.keepsBookings}
@@ -115,81 +140,6 @@ func (m *Model) withStoredVersion(c change) (change, bool) {
 	stored, isThere := m.plan.Entry(c.from.ID)
 	c.from.Version = stored.Version
 	return c, isThere && isSame(stored, c.from)
-}
-
-// send asks the office to apply c. The result arrives in [Model.onOutcome].
-func (m *Model) send(c change) {
-	command := m.commandFor(c)
-	if adopt, isPlan := command.(queue.AdoptPlan); isPlan {
-		c.before = m.plan
-		adopt.Plan = edit.Clone(adopt.Plan)
-		command = adopt
-	}
-
-	commands := []office.Command{command}
-	if c.closure != nil { // The closure goes last, so that no duty is cancelled if the hours are refused.
-		closure := *c.closure
-		closure.keepsBookings = c.keepsBookings
-		commands = append(commands, m.commandFor(closure))
-	}
-	m.request(m.nav.Send(c, commands...)...)
-}
-
-// onOutcome handles the result of a change that was sent. After a success it returns to the
-// calendar and offers Undo.
-func (m *Model) onOutcome(o nav.Outcome[change]) {
-	m.cachedFor = cacheKey{} // makes refresh recompute everything
-
-	if !o.Done {
-		if o.Refusal != nil && o.Refusal.Code == queue.OldPlan {
-			m.nav.Warn(phrase.T("setup.line_old"))
-		}
-
-		// The hours are sent first and the closure second. An answer means that the hours were
-		// accepted, so only the closure has failed.
-		if o.Job.closure != nil && len(o.Answers) > 0 {
-			m.onHalfDone(o.Job)
-		}
-		return
-	}
-
-	c := o.Job
-	savedForm := c.to.ID != "" && isSame(c.to, m.draft.entry)
-	removedForm := c.to.ID == "" && c.from.ID == m.form.old.ID && c.edit == nil
-	if savedForm || removedForm { // If the result is late, the form may already contain another entry.
-		m.closeForm()
-	}
-
-	m.nav.GoHome()
-	m.undo = change{}
-	if c.isUndo {
-		m.nav.Inform(phrase.T("setup.line_undone"))
-		return
-	}
-
-	m.undo = m.reverse(c)
-	m.nav.SetNotice(page.StatusLine{Text: phrase.T("setup.line_applied"), Action: page.Button(undoID, phrase.T("setup.do_undo_now"), "")})
-}
-
-// onHalfDone handles a change whose hours were saved but whose closure was not. It adjusts Undo to
-// match what is stored. After an ordinary change, Undo reverses only the hours. After a half-done
-// undo, Undo repeats the part that is still missing, which is the closure.
-func (m *Model) onHalfDone(c change) {
-	if c.isUndo {
-		m.undo = *c.closure
-		m.undo.isUndo = true
-		return
-	}
-
-	c.closure = nil
-	m.undo = m.reverse(c)
-	if isSame(c.to, m.draft.entry) {
-		m.closeForm()
-	}
-
-	m.nav.GoHome()
-	undo := page.Button(undoID, phrase.T("setup.do_undo_now"), "")
-	m.nav.SetNotice(page.StatusLine{Severity: page.Warning, Text: phrase.T("dates.half_saved"), Action: undo})
 }
 
 // reverse returns the change that undoes c. If c was sent as a whole plan, the result restores the

@@ -15,7 +15,7 @@ import (
 // same day, such as special hours and a closure. While a manager edits an entry, the form says if
 // an existing entry would override it, or if it would leave an existing entry without any effect.
 //
-// Cheap tests of the two entries' subjects and periods come first. For a pair that passes them, a
+// The cheap tests of conflicts_suspects.go come first. For a pair that passes them, a
 // few shared days are computed with and without each entry, and the results are compared.
 
 // The search runs after every keystroke, so it is limited. The calendar grid shows the rest.
@@ -24,126 +24,66 @@ const (
 	maxEntriesNamed    = 3  // existing entries named in the note
 )
 
-// neverConflicts reports whether an entry is of a kind that neither overrides another nor is overridden.
-func neverConflicts(e *plan.CalendarEntry) bool {
-	return e.What == plan.OnlySentence || e.What == plan.NoNewBookings
-}
-
-// noteConflicts adds a note to out that names the entries which override the edited entry, and the
-// entries which it overrides completely. Entries that merely share a day with it are not named.
-func (m *Model) noteConflicts(out *preview, edited *plan.CalendarEntry) {
+// conflictNotes names the entries which override the edited entry, and the entries which it overrides
+// completely. Entries that merely share a day with it are not named. next is the plan with all of them.
+func (m *Model) conflictNotes(next *plan.Plan, edited *plan.CalendarEntry) []page.Block {
 	if neverConflicts(edited) {
-		return
+		return nil
 	}
 
 	var lines []string
 	var compared int
 	severity := page.Info
 	for i := 0; i < len(m.entries) && compared < maxEntriesCompared && len(lines) < maxEntriesNamed; i++ {
-		other := &m.entries[i].CalendarEntry
-
-		// If the form already asks whether the other entry should stay, a note would repeat that.
-		isAsked := slices.ContainsFunc(m.draft.questions, func(q question) bool { return q.id == dutyID+string(other.ID) })
-		isItself := other.ID == edited.ID || other.ID == m.form.old.ID
-		if isItself || neverConflicts(other) || isAsked {
-			continue
-		}
-
-		// The cheap tests.
-		days := m.sharedDates(edited.When, other.When)
-		if days == nil {
-			continue
-		}
-		mayLose, mayWin := m.mayLoseTo(edited, other), m.mayReplace(edited, other)
-		if !mayLose && !mayWin {
-			continue
-		}
-		subjects := sharedSubjects(out.next, edited, other)
-		if subjects == nil {
+		other := &m.entries[i]
+		s, isSuspect := m.suspectOf(next, edited, &other.CalendarEntry)
+		if !isSuspect {
 			continue
 		}
 
 		compared++
-		results := comparisons(out.next, edited.ID, other.ID, subjects, days)
-		switch {
-		case mayLose && isOverridden(results):
-			lines = append(lines, m.localize(phrase.T("dates.other_holds", "Entry", m.entries[i].text)))
+		results := comparisons(next, edited.ID, other.ID, s.subjects, s.days)
+		if s.mayLose && isOverridden(results) {
+			lines = append(lines, m.localize(phrase.T("dates.other_holds", "Entry", other.text)))
 			severity = page.Warning
-		case mayWin && overridesCompletely(results):
-			lines = append(lines, m.localize(phrase.T("dates.this_holds", "Entry", m.entries[i].text)))
+		} else if s.mayWin && overridesCompletely(results) {
+			lines = append(lines, m.localize(phrase.T("dates.this_holds", "Entry", other.text)))
 		}
 	}
 
-	if lines != nil {
-		out.note("meets", severity, phrase.Literal(strings.Join(lines, "\n")))
+	if lines == nil {
+		return nil
 	}
+	return []page.Block{{Kind: page.Note, ID: "meets", Severity: severity, Text: phrase.Literal(strings.Join(lines, "\n"))}}
 }
 
-// mayLoseTo reports whether it would deserve a warning if other overrode edited. It does not if
-// other is an ordinary exception to edited, such as one department's hours within the office's
-// hours, or a day off within new weekly hours.
-func (m *Model) mayLoseTo(edited, other *plan.CalendarEntry) bool {
-	otherSubjects := split(other.Who)
-	coversASubject := slices.ContainsFunc(split(edited.Who), func(s subject) bool { return s.isWithin(m.plan, otherSubjects...) })
-
-	switch {
-	case !coversASubject: // other concerns only a part of each subject
-		return false
-	case m.coversPeriod(other.When, edited.When): // edited might never apply
-		return true
-		// From here on, other covers only some of the days. That is an ordinary exception if edited is
-		// a closure, or if other is temporary while edited has no end.
-	case edited.What == plan.Closed, other.When.HasEnd() && !edited.When.HasEnd():
-		return false
-	case other.What == plan.Closed: // "Closed on Wednesdays" contradicts hours for Wednesdays, but not hours for July.
-		namesWeekdays := len(edited.When.Weekdays) > 0 || edited.Week != calendar.Week{}
-		closesEveryWeek := len(other.When.Weekdays) > 0 || !other.When.HasEnd()
-		return namesWeekdays && closesEveryWeek
-	}
-	return true
+// suspect says where and how the edited entry may conflict with another.
+type suspect struct {
+	days     []calendar.Date // a few that both entries have
+	subjects []subject       // likewise
+	mayLose  bool            // the other entry may override the edited one
+	mayWin   bool            // the edited entry may leave the other without any effect
 }
 
-// mayReplace reports whether edited covers all the subjects and days of other, and so could leave
-// other without any effect.
-func (m *Model) mayReplace(edited, other *plan.CalendarEntry) bool {
-	// Three kinds of pair are not reported: two plain closures, which agree; an open-ended entry
-	// and a temporary exception to it; and a room or an absence together with hours, which both
-	// apply.
-	areClosures := edited.What == plan.Closed && !edited.HasHours() && other.What == plan.Closed && other.Except.IsZero()
-	isTemporaryException := edited.What != plan.Closed && !edited.When.HasEnd() && other.When.HasEnd() // the shorter entry wins
-	if areClosures || isTemporaryException || isRoomOrAbsence(edited) != isRoomOrAbsence(other) {
-		return false
+// suspectOf runs the cheap tests on two entries, and returns false if they rule a conflict out.
+func (m *Model) suspectOf(next *plan.Plan, edited, other *plan.CalendarEntry) (s suspect, isSuspect bool) {
+	isItself := other.ID == edited.ID || other.ID == m.form.old.ID
+	isAsked := m.draft.asks(dutyID + string(other.ID)) // a note would repeat the form's question
+	if isItself || neverConflicts(other) || isAsked {
+		return s, false
 	}
 
-	editedSubjects := split(edited.Who)
-	keepsASubject := slices.ContainsFunc(split(other.Who), func(s subject) bool { return !s.isWithin(m.plan, editedSubjects...) })
-	if keepsASubject {
-		return false
+	s.days = sharedDates(edited.When, other.When, m.today())
+	if s.days == nil {
+		return s, false
 	}
-
-	// If both entries are open-ended, one succeeds the other. Only the days from the start of the
-	// edited entry are then in question.
-	rest := other.When
-	if !edited.When.HasEnd() && !rest.HasEnd() {
-		rest.Days = edited.When.Days
+	s.mayLose = m.mayLoseTo(edited, other)
+	s.mayWin = m.mayReplace(edited, other)
+	if !s.mayLose && !s.mayWin {
+		return s, false
 	}
-	return m.coversPeriod(edited.When, rest)
-}
-
-// coversPeriod reports whether outer includes the remaining days of inner. It is an estimate: outer
-// must not end before inner, and must include the next [sampleDates] days of inner.
-func (m *Model) coversPeriod(outer, inner calendar.Period) bool {
-	endsSooner := outer.HasEnd() && (!inner.HasEnd() || outer.EndsBefore(inner.Bounds().To))
-	if endsSooner {
-		return false
-	}
-	return !slices.ContainsFunc(m.firstDates(inner), func(d calendar.Date) bool { return !outer.Has(d) })
-}
-
-// isRoomOrAbsence reports whether an entry announces another room or an absence, rather than hours.
-// Such an entry and a change of hours both apply, as anybody would expect.
-func isRoomOrAbsence(e *plan.CalendarEntry) bool {
-	return e.What == plan.Away || e.What == plan.OtherRoom
+	s.subjects = sharedSubjects(next, edited, other)
+	return s, s.subjects != nil
 }
 
 // sharedSubjects returns a sample of the buildings, units and services to which both entries apply.

@@ -5,7 +5,7 @@
 // An edit passes through these steps:
 //
 //  1. The [form] stores what the user has typed and chosen.
-//  2. After each input, a [composer] turns the form into a [draft]: the entry, its validation
+//  2. After each input, [Model.compose] turns the form into a [draft]: the entry, its validation
 //     errors, the questions that it raises, and a [preview] of its effects.
 //  3. A valid draft becomes a [change], which the review page shows.
 //  4. Applying the change sends its commands to the office, and offers to undo it.
@@ -24,10 +24,10 @@
 //   - model.go and pagebuilder.go hold the state and choose the page.
 //   - grid*.go draw the days of a month, and entrylist.go lists the calendar entries.
 //   - form*.go hold the form, turn its input into an entry and ask about what is ambiguous.
-//   - review*.go show what an entry would change, and conflicts.go finds entries that override each
+//   - review*.go show what an entry would change, and conflicts*.go find entries that override each
 //     other.
-//   - change.go saves or removes an entry.
+//   - change*.go save or remove an entry.
 //   - subject.go describes what an entry applies to, such as a building or a service.
-//   - today.go adds what staff have changed today.
+//   - today*.go add what staff have changed today.
 //   - warnings.go and unexpectedopening.go report what needs attention.
 package calendareditor

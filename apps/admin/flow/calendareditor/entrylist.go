@@ -2,9 +2,7 @@ package calendareditor
 
 import (
 	"slices"
-	"strings"
 
-	"okienko/internal/text/hourstext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
@@ -29,16 +27,9 @@ func (m *Model) listEntries() []listedEntry {
 
 func (m *Model) newListedEntry(e plan.CalendarEntry) listedEntry {
 	for d := range e.When.Dates(m.today(), searchDays) { // only the first date is wanted, if there is one
-		return listedEntry{e, m.describe(e), d}
+		return listedEntry{e, m.wording().describe(e, m.today()), d}
 	}
-	return listedEntry{e, m.describe(e), e.When.Bounds().From}
-}
-
-// describe returns a capitalized line that says when an entry applies and what it does.
-func (m *Model) describe(e plan.CalendarEntry) string {
-	lang := m.env.Lang
-	text := []rune(hourstext.WhenOf(e, m.today(), lang) + " · " + hourstext.Effect(m.plan, e, lang, hourstext.NamesIn(lang)))
-	return strings.ToUpper(string(text[0])) + string(text[1:])
+	return listedEntry{e, m.wording().describe(e, m.today()), e.When.Bounds().From}
 }
 
 // entryList lists the entries of the chosen days or, if no days are chosen, all entries that still

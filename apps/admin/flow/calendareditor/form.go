@@ -1,7 +1,6 @@
 package calendareditor
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -76,12 +75,18 @@ type form struct {
 	shownQuestion          string      // the question to which the review button last moved the focus
 	skippedQuestion        string      // the question that was still unanswered at the next press
 	editedField            string      // the field being typed in; its error is hidden until it is left
-	warning                string      // the catalogue key of the last warning that the entry is unsaved
+	warnedOf               Departure   // the last one against which the user was warned
 	isTouched              bool        // the user has edited the form
 	colleagueNote          phrase.Text // says what somebody else has done to the entry meanwhile
 }
 
 func (f *form) set(id, text string) { f.texts = f.texts.With(page.Typed{ID: id, Text: text}) }
+
+// touch records that the user has edited the form.
+func (f *form) touch() {
+	f.isTouched = true
+	f.warnedOf = 0
+}
 
 func (f *form) text(id string) string { return strings.TrimSpace(f.texts[id]) }
 
@@ -127,180 +132,28 @@ func (f *form) setPeriod(p calendar.Period, lang string) {
 	}
 }
 
-// openEntry opens the form for the stored entry with e's ID. If there is none, it begins a new
-// entry that is prefilled from e. If the form contains an unsaved entry, the first call only warns.
-func (m *Model) openEntry(e plan.CalendarEntry) {
-	next, hasWarned := m.WarnOnce(phrase.T("dates.apply_first"))
-	if hasWarned {
-		*m = next
-		return
-	}
-
-	stored, isStored := m.plan.Entry(e.ID)
-	if isStored {
-		e = stored
-	}
-	m.form = formOf(e, m.env.Lang)
-	f := &m.form
-	f.old = stored
-
-	// Weekly hours may have been saved together with a closure of some weekdays. That closure, and
-	// not the hours, records which duties on those weekdays stay.
-	closure := m.storedClosure()
-	f.loadAnswers(&closure)
-	if isStored && !e.ID.IsOld() { // dates from the plan's legacy fields are saved under a new ID
-		f.id = e.ID
-	}
-
-	// Limit a new entry to what this user can save.
-	if !isStored && !slices.Contains(m.offeredEffects(), e.What) {
-		f.what = ""
-	}
-	if e.Who.IsZero() && f.what != "" {
-		m.chooseEffect(f.what)
-	}
-
-	// The draft is composed twice: first to learn its questions, and then with the answers that a
-	// stored entry implies.
-	m.compose()
-	for _, q := range m.draft.questions {
-		if isStored && f.texts[q.id] == "" && q.implied != "" {
-			f.set(q.id, q.implied)
-		}
-	}
-
-	// Switch to the widest calendar if the one that is shown would hide the entry.
-	if !e.Who.IsZero() && !m.isInScope(&e) {
-		m.scope = m.scopes()[0]
-	}
-	m.compose()
-	m.revealPeriod()
-	m.nav.GoHome()
-	m.focusOn(daysID)
-}
-
-// formOf returns a form that is filled in from e, with texts in the given language.
-func formOf(e plan.CalendarEntry, lang string) form {
-	f := form{
-		what:      e.What,
-		who:       split(e.Who),
-		except:    split(e.Except),
-		standIns:  subjectsOf(deskKind, e.StandIns),
-		sentence:  e.Sentence,
-		floor:     e.Floor,
-		byWeekday: e.Week != calendar.Week{} && e.What != plan.Closed,
-		texts: page.Fields{
-			duringID:       calendartext.FormatHours(e.During),
-			accessID:       string(e.Access),
-			roomID:         e.Room,
-			addressID:      e.Address,
-			reasonID:       e.Reason,
-			ticketHoursID:  calendartext.FormatHours(e.TicketHours),
-			bookingHoursID: calendartext.FormatHours(e.BookingHours),
-		},
-	}
-
-	if f.byWeekday {
-		e.When.Weekdays = f.loadWeek(&e, lang)
-	} else if e.HasHours() {
-		hours := calendartext.EntryHours{Hours: e.Hours, Week: e.Week, Opens: e.Opens, Closes: e.Closes}
-		f.set(hoursID, calendartext.FormatEntryHours(hours, lang))
-	}
-	if !e.WithdrawUntil.IsZero() {
-		f.set(withdrawID, calendartext.FormatDate(e.WithdrawUntil))
-	}
-	f.setPeriod(e.When, lang)
-	f.loadAnswers(&e)
-
-	// Open the fold if it contains a value.
-	hasFoldedExceptions := f.except != nil && !f.is(plan.Closed)
-	hasFoldedAccess := e.Access != "" && !f.is(plan.OtherAccess)
-	f.showsMore = hasFoldedExceptions || hasFoldedAccess
-	return f
-}
-
-// chooseEffect sets the form's effect, and drops the subjects to which that effect cannot apply. If
-// none of the chosen subjects is left, the user has to choose again.
-func (m *Model) chooseEffect(what plan.Effect) {
-	f := &m.form
-	isStillDefault := f.what != "" && slices.Equal(f.who, m.defaultWho(f.what))
-	if f.who == nil || isStillDefault {
-		f.who = m.defaultWho(what)
-	}
-
-	if f.what != what && f.what != "" { // the access that was chosen for one effect does not carry over
-		f.set(accessID, "")
-	}
-	f.what = what
-	m.setWho(filter(f.who, func(s subject) bool { return canApplyTo(what, s) }))
-
-	if f.givesHours() && f.text(hoursID) == "" {
-		f.set(hoursID, f.text(duringID))
-	}
-}
-
-// toggleWho adds or removes one of the entry's subjects. An added subject replaces the subjects
-// that contain it, and the subjects that it contains.
-func (m *Model) toggleWho(ticked subject) {
-	list := toggled(m.form.who, ticked)
-	if slices.Contains(list, ticked) {
-		list = filter(list, func(s subject) bool {
-			// A building may stay ticked beside the whole office: the entry's hours then replace that building's own week.
-			isBeside := ticked.is(officeKind) && s.is(siteKind) && m.form.givesHours()
-			isUnrelated := !s.is(officeKind) && !s.isWithin(m.plan, ticked) && !ticked.isWithin(m.plan, s)
-			return s == ticked || isBeside || isUnrelated
-		})
-	}
-	m.setWho(list)
-}
-
-// setWho sets the entry's subjects, and drops the exceptions and stand-ins that no longer fit them.
-func (m *Model) setWho(list []subject) {
-	f := &m.form
-	f.who = list
-	f.except = filter(f.except, among(m.possibleExceptions()))
-	f.standIns = filter(f.standIns, func(s subject) bool { return !slices.Contains(list, s) })
-}
-
-func (m *Model) closeForm() {
-	m.form = form{}
-	m.draft = draft{}
-	m.focusOn(monthID)
-}
-
-// syncWithPlan updates the form after the plan has changed. It drops subjects that no longer exist,
-// and adds a note if somebody has changed or removed the entry. Typed texts are preserved.
-func (m *Model) syncWithPlan() {
-	f := &m.form
-	exists := among(allSubjects(m.plan))
-	f.who = filter(f.who, exists)
-	f.except = filter(f.except, exists)
-	f.standIns = filter(f.standIns, exists)
-
-	stored, isThere := m.plan.Entry(cmp.Or(f.old.ID, f.id))
-	switch {
-	case isThere && isSame(stored, f.old): // unchanged, except perhaps for its version
-		f.old = stored
-		return
-	case isThere && isSame(stored, m.draft.entry): // this window has saved it, but the office's answer was lost
-		m.closeForm()
-	case isThere:
-		f.old = stored
-		f.colleagueNote = phrase.T("dates.changed_meanwhile", "Entry", m.describe(stored))
-	case f.old.ID != "": // somebody has removed it, so the form becomes a new entry
-		f.old = plan.CalendarEntry{}
-		f.id = ""
-		f.colleagueNote = phrase.T("dates.removed_meanwhile")
-	default: // a new entry that is not saved yet
-		return
-	}
-
-	// The entry has changed, so leave the review page if it is shown.
-	m.nav.GoHome()
-}
-
 // isSame reports whether two entries have the same content, whatever their IDs and versions.
 func isSame(a, b plan.CalendarEntry) bool {
 	a.ID = b.ID
 	return queue.SameEntry(a, b)
+}
+
+// asksHours reports whether the form has a field for opening hours.
+func (f *form) asksHours() bool {
+	return f.givesHours() || f.keepsSomeOpen()
+}
+
+// hasQueues reports whether the form applies to anything that issues tickets.
+func (f *form) hasQueues() bool {
+	// Units have no queues, so at least one subject must be something else.
+	return len(filter(f.who, ofKind(unitKind))) < len(f.who)
+}
+
+// access returns the chosen way of getting a turn (by ticket, by appointment or both), or "" for
+// the usual way.
+func (f *form) access() plan.Access {
+	if f.texts[accessID] == asUsual {
+		return ""
+	}
+	return plan.Access(f.texts[accessID])
 }

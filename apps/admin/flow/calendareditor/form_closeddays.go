@@ -42,58 +42,53 @@ func (f *form) typedClosedDays() []time.Weekday {
 	return filter(weekdays, func(day time.Weekday) bool { return typed.Week[day].Valid() })
 }
 
-// closeWeekdays sets draft.closure if the entry alone would not close the weekdays that the user
-// has closed. It asks whether each duty on those days should stay.
-func (c composer) closeWeekdays() {
-	e, f := c.e, c.f
+// closedWeekdays returns the weekdays that the user has closed by the weekly hours of e, or nil.
+func (f *form) closedWeekdays(e plan.CalendarEntry) []time.Weekday {
 	if e.What != plan.OtherHours || e.Week == (calendar.Week{}) {
-		return
+		return nil
 	}
 
-	// Find the closed weekdays on which the entry applies. Every weekday without hours counts if
-	// each weekday has its own field, or if the user has answered that the other days are closed.
-	// Otherwise only the weekdays that were typed as closed count.
-	days := weekdays
-	if !f.byWeekday && f.texts[otherDaysID] != closed {
-		days = f.typedClosedDays()
+	withoutHours := filter(weekdaysOf(e.When), func(day time.Weekday) bool { return !e.Week[day].Valid() })
+	if f.byWeekday || f.texts[otherDaysID] == closed { // the user has said something about every weekday
+		return withoutHours
 	}
-	days = filter(days, func(day time.Weekday) bool {
-		return !e.Week[day].Valid() && (len(e.When.Weekdays) == 0 || slices.Contains(e.When.Weekdays, day))
-	})
-	if days == nil {
-		return
-	}
+	return filter(withoutHours, among(f.typedClosedDays()))
+}
 
-	// Reuse the ID of the stored closure, if there is one.
-	stored := c.storedClosure()
-	_, isTaken := c.plan.Entry(f.closureID)
-	if stored.ID != "" {
-		f.closureID = stored.ID
-	} else if isTaken || f.closureID == "" {
-		f.closureID = c.newID()
+// closureID returns the ID for the form's closure: that of the stored closure, or else an unused one.
+func (m *Model) closureID() plan.EntryID {
+	if stored := m.storedClosure(); stored.ID != "" {
+		return stored.ID
 	}
+	if _, isTaken := m.plan.Entry(m.form.closureID); isTaken || m.form.closureID == "" {
+		return m.newID()
+	}
+	return m.form.closureID
+}
 
-	closure := plan.CalendarEntry{ID: f.closureID, What: plan.Closed, Who: e.Who, Except: e.Except, When: e.When}
+// withClosure adds to a draft the question whether each duty on the closed days should stay. It also
+// adds the closure of those days, with the given ID, if that does something which the hours do not.
+func (in inquiry) withClosure(d draft, days []time.Weekday, id plan.EntryID) draft {
+	hours := d.entry
+	closure := plan.CalendarEntry{ID: id, What: plan.Closed, Who: hours.Who, Except: hours.Except, When: hours.When}
 	closure.When.Weekdays = days
 
-	// Ask about the duties with a second composer, whose entry is the closure. It shares the model,
-	// so its questions are appended to the same draft, and its answers fill in closure.Cancels.
-	asked := len(c.draft.questions)
-	closing := composer{Model: c.Model, f: f, e: &closure, base: c.planWith(*e)}
-	closing.askDuties()
-	for i := asked; i < len(c.draft.questions); i++ {
-		c.draft.questions[i].implied = yes // Hours without a closure leave a duty in force.
+	in.base = in.planWith(hours) // the closure is judged on top of the hours
+	closure, questions := in.askDuties(closure)
+	for _, q := range questions {
+		q.implied = yes // Hours without a closure leave a duty in force.
+		d.questions = append(d.questions, q)
 	}
 
-	// The closure is saved only if it does something that the hours do not: it cancels a duty, or
-	// closes a further service. Stored hours without a closure do not gain one for the second
-	// reason while their week and subjects stay the same, since an unrelated edit would then close
-	// something.
-	isAsStored := e.Week == f.old.Week && isSame(plan.CalendarEntry{Who: e.Who}, plan.CalendarEntry{Who: f.old.Who})
-	mayCloseMore := !isAsStored || stored.ID != ""
-	if closure.Cancels != nil || (mayCloseMore && closing.closesMore(e.ID)) {
-		c.draft.closure = closure
+	// Stored hours without a closure gain none for a further service while their week and subjects
+	// stay the same, since an unrelated edit would then close something.
+	old := in.form.old
+	isAsStored := hours.Week == old.Week && isSame(plan.CalendarEntry{Who: hours.Who}, plan.CalendarEntry{Who: old.Who})
+	mayCloseMore := !isAsStored || hourstext.ClosureOf(in.plan, old).ID != ""
+	if closure.Cancels != nil || mayCloseMore && in.closesMore(closure, hours.ID) {
+		d.closure = closure
 	}
+	return d
 }
 
 // storedClosure returns the closure that was saved together with the edited entry, or a zero entry
@@ -110,22 +105,22 @@ func (m *Model) changeOfClosure(next plan.CalendarEntry) *change {
 	return &change{from: stored, to: next}
 }
 
-// closesMore reports whether the closure c.e takes hours from a service that the given entry leaves
+// closesMore reports whether a closure takes hours from a service that the given entry leaves
 // open in the regular week. For example, an entry opens the office on Saturdays, and a department
 // that works on all other days follows it.
-func (c composer) closesMore(entry plan.EntryID) bool {
-	services := filter(namedSubjects(c.base, c.e), ofKind(serviceKind))
+func (in inquiry) closesMore(closure plan.CalendarEntry, entry plan.EntryID) bool {
+	services := filter(namedSubjects(in.base, &closure), ofKind(serviceKind))
 	if services == nil {
 		return false
 	}
 
 	// Judge by the regular week: keep only the given entry and the entries that change every week
 	// for good, except duties, about which the user is asked separately.
-	withoutDuties := *c.base
-	withoutDuties.Calendar = filter(c.base.Calendar, func(e plan.CalendarEntry) bool {
+	withoutDuties := *in.base
+	withoutDuties.Calendar = filter(in.base.Calendar, func(e plan.CalendarEntry) bool {
 		return e.ID == entry || e.IsLasting() && e.What != plan.OnDuty
 	})
-	return slices.ContainsFunc(c.firstDates(c.e.When), func(d calendar.Date) bool {
+	return slices.ContainsFunc(firstDates(closure.When, in.today), func(d calendar.Date) bool {
 		day := withoutDuties.On(d).UsualWith(entry)
 		return slices.ContainsFunc(services, func(s subject) bool { return plannedHours(day, s).Valid() })
 	})

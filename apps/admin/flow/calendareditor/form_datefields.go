@@ -2,7 +2,6 @@ package calendareditor
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -11,10 +10,13 @@ import (
 	"okienko/internal/text/hourstext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/textlimit"
-	"okienko/internal/ui/builder"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
+
+// The form's first field takes an entry's days as free text, such as "4-8 May" or "every Friday". A fold
+// below it offers the same with ticks, and a field for a part of the day. This file has those controls,
+// and keeps the text and the ticks in step.
 
 var (
 	weekdays     = []time.Weekday{time.Monday, time.Tuesday, time.Wednesday, time.Thursday, time.Friday, time.Saturday, time.Sunday}
@@ -55,14 +57,19 @@ func (pb *pageBuilder) whenFields() {
 	if allowsPartOfDay {
 		label = "dates.repeat_or_part"
 	}
-	isOpen := pb.fold(repeatID, label, &f.showsRepeat)
-	if !isOpen {
+	pb.fold(repeatID, label, &f.showsRepeat)
+	if !f.showsRepeat {
 		return
 	}
 
-	// A tick changes the local period p, and repeat then writes p into the form.
-	pb.multiSelect(weekdaysID, "dates.weekdays", weekdays, &p.Weekdays, weekdayName, func() { pb.repeat(p) })
-	pb.multiSelect(nthID, "dates.weeks", weeksOfMonth, &p.Nth, nthName, func() { pb.repeat(p) })
+	pb.multiSelect(weekdaysID, "dates.weekdays", weekdays, p.Weekdays, weekdayName, func(ticked []time.Weekday) {
+		p.Weekdays = ticked
+		pb.repeat(p)
+	})
+	pb.multiSelect(nthID, "dates.weeks", weeksOfMonth, p.Nth, nthName, func(ticked []int) {
+		p.Nth = ticked
+		pb.repeat(p)
+	})
 	if allowsPartOfDay {
 		text := cmp.Or(calendartext.FormatHours(f.typed.During), f.texts[duringID])
 		field = pb.Field(duringID, phrase.T("dates.during"), text, pb.Model.onEdit(func(text string) {
@@ -72,22 +79,6 @@ func (pb *pageBuilder) whenFields() {
 		field.Form = true
 		field.Empty = phrase.T("dates.all_day")
 	}
-}
-
-// multiSelect adds a half-width drop-down in which several values can be ticked. No tick means all
-// values. Each tick updates *chosen and then calls onChange.
-func (pb *pageBuilder) multiSelect[T ~int](id, label string, all []T, chosen *[]T, name func(T) phrase.Text, onChange func()) {
-	tick := pb.Model.onEdit(func(v T) {
-		*chosen = filter(all, among(toggled(*chosen, v))) // keeps the order of all
-		onChange()
-	})
-
-	b := pb.Select(id, label, builder.Map(all, func(v T) builder.Option {
-		return builder.Option{ID: strconv.Itoa(int(v)), Label: name(v), On: slices.Contains(*chosen, v), Choose: func() { tick(v) }}
-	}))
-	b.MultiSelect = true
-	b.HalfWidth = true
-	b.Empty = phrase.T("dates.each")
 }
 
 // typeDays handles typing in the days field. If the text can be parsed, the grid scrolls to its
@@ -104,10 +95,9 @@ func (m *Model) typeDays(text string) {
 }
 
 // daysError returns the error for a days field that cannot be parsed.
-func (m *Model) daysError() phrase.Text {
-	text := m.form.text(daysID)
-	withYear := text + " " + strconv.Itoa(m.today().Year+1) // a list may lack only its year
-	if when, ok := calendartext.ParseWhen(withYear, m.today()); ok && len(when.Period.Days) > 1 {
+func (f *form) daysError(today calendar.Date) phrase.Text {
+	withYear := f.text(daysID) + " " + strconv.Itoa(today.Year+1) // a list may lack only its year
+	if when, ok := calendartext.ParseWhen(withYear, today); ok && len(when.Period.Days) > 1 {
 		return phrase.T("dates.fault_year")
 	}
 	return phrase.T("dates.fault_days")

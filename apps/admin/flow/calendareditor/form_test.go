@@ -200,7 +200,7 @@ func newManagerWith500Entries(b *testing.B) *manager {
 
 func BenchmarkALetterOfAWeekday(b *testing.B) {
 	w := newManagerWith500Entries(b)
-	department := w.m.nameOf(subject{departmentKind, string(w.m.plan.Departments[1].ID)})
+	department := w.m.wording().nameOf(subject{departmentKind, string(w.m.plan.Departments[1].ID)})
 	w.do("days=from 1.12; kind=Other; who=" + department + "; day_hours=9-15; by_weekday; day_hours 3=closed")
 	for b.Loop() {
 		w.update(page.Typed{ID: "day_hours 2", Text: "9-18"})

@@ -8,19 +8,24 @@ import (
 	"okienko/office/plan"
 )
 
+// Other pages can open the calendar's form with an entry filled in. The commonest case is the overview's
+// button for today's hours, which this file makes quick: type the hours, and press Enter.
+
 // openFor opens the form for an entry at another page's request. If the entry gives today's hours,
 // the hours field gets the focus, since nothing else is left to type.
 func (m *Model) openFor(o section.OpenCalendarEntry) {
-	focusCount := m.focusCount
-	m.openEntry(o.Entry)
-	isOpened := m.focusCount != focusCount // false if openEntry has only warned of an unsaved entry
-
-	m.isForTodaysHours = isOpened && o.IsTodaysHours
-	if m.isForTodaysHours {
-		m.focusOn(hoursID)
+	m.isForTodaysHours = false
+	if m.MustWarn(OpeningAnother) {
+		*m = m.Warn(OpeningAnother)
+		return
 	}
 
-	if isOpened && !o.RequiredBecause.Empty() {
+	m.loadEntry(o.Entry)
+	if o.IsTodaysHours {
+		m.isForTodaysHours = true
+		m.focusOn(hoursID)
+	}
+	if !o.RequiredBecause.Empty() {
 		m.form.isTouched = true
 		m.nav.Warn(o.RequiredBecause)
 	}

@@ -129,8 +129,8 @@ func (f *form) loadWeek(e *plan.CalendarEntry, lang string) []time.Weekday {
 
 // readWeek reads the weekdays' fields. An OtherHours entry applies only on the weekdays that are
 // filled in, so that each subject keeps its own regular hours on the rest.
-func (c composer) readWeek() {
-	f, e := c.f, c.e
+func (r *entryReader) readWeek() {
+	f, e := r.form, &r.entry
 	shown := f.shownWeekdays()
 	filled := filter(shown, func(day time.Weekday) bool { return f.text(weekdayID(day)) != "" })
 
@@ -139,29 +139,29 @@ func (c composer) readWeek() {
 		e.Week = f.old.Week
 	}
 	for _, day := range shown {
-		e.Week[day] = c.span(weekdayID(day))
+		e.Week[day] = r.span(weekdayID(day))
 	}
 
 	if !f.is(plan.OtherHours) {
-		c.require(e.HasHours(), weekdayID(shown[0]), "problem.wrong_hours")
+		r.require(e.HasHours(), weekdayID(shown[0]), "problem.wrong_hours")
 	}
 	switch {
 	case f.is(plan.OnDuty):
 		// A duty only adds hours, so none of its weekdays may read "closed".
 		for _, day := range filled {
-			c.require(e.Week[day].Valid(), weekdayID(day), "dates.fault_duty_closes")
+			r.require(e.Week[day].Valid(), weekdayID(day), "dates.fault_duty_closes")
 		}
 	case f.is(plan.OtherHours) && filled == nil:
-		c.refuse(weekdayID(shown[0]), phrase.T("dates.fault_no_weekday"))
+		r.refuse(weekdayID(shown[0]), phrase.T("dates.fault_no_weekday"))
 	case f.is(plan.OtherHours) && len(filled) < len(shown):
 		e.When.Weekdays = filled
 	}
 }
 
 // closeIfNoHours turns the entry into a closure if all its filled-in weekdays read "closed".
-func (c composer) closeIfNoHours() {
-	e := c.e
-	if !c.f.byWeekday || e.What != plan.OtherHours || e.HasHours() {
+func (r *entryReader) closeIfNoHours() {
+	e := &r.entry
+	if !r.form.byWeekday || e.What != plan.OtherHours || e.HasHours() {
 		return
 	}
 	e.What = plan.Closed

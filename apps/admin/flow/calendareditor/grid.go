@@ -1,63 +1,54 @@
 package calendareditor
 
 import (
-	"cmp"
 	"slices"
-	"strconv"
-	"strings"
 
-	"okienko/internal/text/calendartext"
-	"okienko/internal/text/hourstext"
-	"okienko/internal/text/i18n"
-	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
-	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
 
-// grid produces the cells of the calendar for the current scope, which is the subject (the office,
-// a building, a service and so on) whose calendar is shown. If the form has a preview, the cells
-// show the days as they will be once the entry is applied.
+// The calendar grid has a cell for each day. It shows the days of the scope, which is the subject (the
+// office, a building, a service and so on) that the user has chosen above it. While the form holds a
+// valid entry, called the draft, the cells show the days as they will be once that is applied.
 //
-// A line's tone says what it is: Strong for hours that differ from the usual ones, Bad for a
-// deviation that deserves attention, and Dim for background information.
-type grid struct {
-	*Model
-	days  plan.Days
-	shown []*plan.CalendarEntry // the draft's entry comes first, so that a full cell does not hide it
-}
+// This file gathers what the grid shows. grid_day.go makes the cell of one day.
 
-// maxLines limits the work for one day. The day's cell shows even fewer lines, and the list below
-// the grid has all its entries.
-const maxLines = 8
+// grid is all that the cells of the calendar are made from.
+type grid struct {
+	wording
+	scope   subject
+	days    plan.Days             // with the draft, and with what staff have changed today
+	picked  calendar.Period       // the form's days
+	entries []*plan.CalendarEntry // the stored entries in sight, without the one that the draft replaces
+
+	draft        *plan.CalendarEntry // nil if there is none
+	isDraftShown bool                // the draft concerns the scope
+	isUnsaved    bool                // the user has edited the draft
+
+	helpers map[plan.ServiceID][]plan.DeskID // other departments' desks that call each service's tickets now
+}
 
 // newGrid returns a grid for the dates from first to last.
 func (m *Model) newGrid(first, last calendar.Date) grid {
-	g := grid{Model: m, days: m.actualDays()}
-	hasDraft := m.draft.next != nil
-	if hasDraft {
+	g := grid{wording: m.wording(), scope: m.scope, days: m.actualDays(), picked: m.form.period(), helpers: m.helpers}
+	if m.draft.hasPreview() {
 		g.days = m.draft.days
-		g.shown = []*plan.CalendarEntry{&m.draft.entry}
+		g.draft = &m.draft.entry
+		g.isDraftShown = m.isInScope(g.draft)
+		g.isUnsaved = m.HasUnsavedEntry()
 	}
 
 	for i := range m.entries {
 		e := &m.entries[i].CalendarEntry
 		isInSight := !e.When.EndsBefore(first) && !last.Before(e.When.Bounds().From)
-		isReplaced := hasDraft && e.ID == m.form.old.ID
-		if isInSight && !isReplaced {
-			g.shown = append(g.shown, e)
+		isReplaced := g.draft != nil && e.ID == m.form.old.ID
+		if isInSight && !isReplaced && m.isInScope(e) {
+			g.entries = append(g.entries, e)
 		}
 	}
-	g.shown = filter(g.shown, m.isInScope)
-
-	rank := func(e *plan.CalendarEntry) int {
-		if e == &m.draft.entry {
-			return -1
-		}
-		return slices.Index(effectOrder, e.What)
-	}
-	slices.SortStableFunc(g.shown, func(a, b *plan.CalendarEntry) int { return rank(a) - rank(b) })
+	slices.SortStableFunc(g.entries, func(a, b *plan.CalendarEntry) int {
+		return slices.Index(effectOrder, a.What) - slices.Index(effectOrder, b.What)
+	})
 	return g
 }
 
@@ -72,103 +63,6 @@ var effectOrder = []plan.Effect{
 	plan.NoNewBookings,
 	plan.OtherRoom,
 	plan.OnlySentence,
-}
-
-// sortByImportance sorts a cell's lines: first the deviations that say "closed: NAME", then the
-// other deviations, then the rest. A cell shows only its first lines. So the sentence that explains
-// a closure must not push out the line about a service that stays open on that day.
-func (g grid) sortByImportance(lines []page.Cell) {
-	prefix := g.shortHours(calendar.Span{}) + ":" // empty hours read "closed"
-	rank := func(c page.Cell) int {
-		switch {
-		case c.Tone != page.Bad:
-			return 2
-		case strings.HasPrefix(g.localize(c.Text), prefix):
-			return 0
-		}
-		return 1
-	}
-	slices.SortStableFunc(lines, func(a, b page.Cell) int { return rank(a) - rank(b) })
-}
-
-func cell(tone page.Tone, text string) page.Cell {
-	return page.Cell{Text: phrase.Literal(text), Tone: tone}
-}
-
-func (m *Model) hoursOrClosed(s calendar.Span) string {
-	return cmp.Or(calendartext.FormatHours(s), m.localize(phrase.T("setup.closed")))
-}
-
-// shortHours formats hours as "8–12" instead of "8:00–12:00", to leave room for a name after them.
-func (m *Model) shortHours(s calendar.Span) string {
-	return strings.ReplaceAll(m.hoursOrClosed(s), ":00", "")
-}
-
-// dayRow returns one day of the grid: its hours, then the labels of its entries, and then what
-// staff have changed today. The first day of the grid and of a month also shows the month's name.
-func (g grid) dayRow(d calendar.Date, isFirst bool) page.Row {
-	lang := g.env.Lang
-	day := g.days.On(d)
-	row := page.Row{
-		ID:     d.String(),
-		Text:   phrase.Literal(strconv.Itoa(d.Day)),
-		Detail: phrase.Literal(i18n.LongDate(lang, hourstext.Noon(d))),
-		On:     g.form.period().Has(d),
-	}
-	if isFirst || d.Day == 1 {
-		row.Text = phrase.Literal(i18n.DayOfMonth(lang, hourstext.Noon(d)))
-	}
-
-	open, usual := hoursOf(g.plan, day, g.scope)
-	first := cell(page.Plain, g.hoursOrClosed(open))
-	row.Off = !open.Valid()
-	if open != usual {
-		first.Tone = page.Strong
-	}
-	if g.scope.is(serviceKind) && day.Rests(plan.ServiceID(g.scope.id)) { // the service is out of use
-		row.Cells = []page.Cell{cell(page.Dim, g.localize(phrase.T("offered.resting")))}
-		return row
-	}
-
-	building := day.Site(g.scope.site(g.plan))
-	lines := []page.Cell{first}
-	fixed := 1 // the number of lines that stay on top: the hours and the draft's labels
-
-	for _, e := range g.shown {
-		if len(lines) < maxLines && e.When.Has(d) {
-			lines = append(lines, g.labels(day, e)...)
-		}
-		if e == &g.draft.entry {
-			fixed = len(lines)
-		}
-	}
-
-	lines = append(lines, cell(page.Plain, g.accessLine(day)))
-	if building.Why == calendar.ByHoliday {
-		lines = append(lines, cell(page.Plain, g.localize(hourstext.Reason(building.Day))))
-	}
-	lines = append(lines, g.otherBuildings(day, building)...)
-	g.sortByImportance(lines[fixed:])
-
-	// Today's cell also shows stops and stand-ins, and says so if staff have made the hours differ
-	// from the plan's.
-	if d == g.days.Today.Date {
-		lines = append(lines, builder.Map(g.staffLines(g.days), func(line string) page.Cell { return cell(page.Bad, line) })...)
-		if planned, _ := hoursOf(g.plan, g.daysOf(g.days.Plan).On(d), g.scope); planned != open {
-			lines = append(lines, cell(page.Dim, g.localize(phrase.T("dates.changed_today"))))
-		}
-	}
-
-	// Mark the days of an unsaved entry as not applied yet. Weekends and holidays that stay closed
-	// need no mark.
-	showsDraft := row.On && g.HasUnsavedEntry() && g.draft.next != nil && g.draft.entry.When.Has(d)
-	isWorkingDay := usual.Valid() && building.Holiday == ""
-	if showsDraft && (open.Valid() || isWorkingDay) {
-		lines = append(lines, cell(page.Dim, g.localize(phrase.T("dates.not_applied"))))
-	}
-
-	row.Cells = filter(lines, func(c page.Cell) bool { return !c.Text.Empty() })
-	return row
 }
 
 // hoursOf returns a subject's hours on a day, and its regular hours on that weekday. A department
@@ -196,44 +90,4 @@ func hoursOf(p *plan.Plan, day plan.Day, s subject) (open, usual calendar.Span) 
 		open = open.Outside(day.Away(plan.DeskID(s.id)))
 	}
 	return open, usual
-}
-
-// accessLine says when the scope's service has tickets and appointments. It returns "" if the scope
-// is not a service.
-func (g grid) accessLine(day plan.Day) string {
-	id := plan.ServiceID(g.scope.id)
-	if !g.scope.is(serviceKind) {
-		return ""
-	}
-
-	text := hourstext.Access(day, id)
-	if booked := day.Appointments(id); text.Empty() && booked.Valid() {
-		text = phrase.T("dates.label.appointments", "Hours", g.shortHours(booked))
-	}
-	return strings.ReplaceAll(g.localize(text), ":00", "")
-}
-
-// otherBuildings returns a line for each building whose hours differ from the first building's.
-// Only the whole office's calendar has these lines, since its cells start with the first building's
-// hours.
-func (g grid) otherBuildings(day plan.Day, first plan.Opening) (lines []page.Cell) {
-	if !g.scope.is(officeKind) {
-		return nil
-	}
-
-	for i := 1; i < len(g.plan.Sites); i++ {
-		s := &g.plan.Sites[i]
-		other := day.Site(s.ID)
-		isUsual := other.Hours == other.Usual
-		text := g.shortHours(other.Hours) + ": " + s.Name.In(g.env.Lang)
-		switch {
-		case other.Hours == first.Hours: // the cell's first line is true of it too
-		case !other.Open && isUsual && first.Usual.Valid(): // it is closed on this day of every week, which needs no line
-		case isUsual && first.Hours == first.Usual: // the two differ on this day of every week
-			lines = append(lines, cell(page.Dim, text))
-		default:
-			lines = append(lines, cell(page.Bad, text))
-		}
-	}
-	return lines
 }

@@ -9,7 +9,6 @@ import (
 	"okienko/internal/text/periodtext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
-	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
@@ -19,58 +18,73 @@ import (
 // service and so on) whose calendar is shown: they name only the parts of the scope, since the
 // cell's hours already describe the scope itself.
 
-// labels returns the lines that an entry adds to a day's cell, such as "8–12: Cash desk". Hours come before names,
-// since a cell cuts the end of a line.
-func (g grid) labels(day plan.Day, e *plan.CalendarEntry) (lines []page.Cell) {
+// labels returns the lines that an entry adds to a day's cell.
+func (g grid) labels(day plan.Day, e *plan.CalendarEntry) []dayLine {
 	if !g.appliesOn(day, e) {
 		return nil
 	}
 
-	// An entry that changes every week for good is part of the usual day, so its labels are dimmed.
-	tone := page.Bad
-	if e.IsLasting() {
-		tone = page.Dim
+	// An entry that changes every week for good is part of the usual day, so it is no deviation.
+	lines := g.effectLabels(day, e)
+	for i := range lines {
+		if e.IsLasting() && lines[i].kind != plainLine {
+			lines[i].kind = backgroundLine
+		}
 	}
+	return lines
+}
 
-	// add appends the line "what: who", or only what if who is nil.
-	add := func(what string, who []subject) {
-		lines = append(lines, cell(tone, periodtext.Join(": ", what, g.namesOf(who))))
-	}
-
+// effectLabels describes what an entry does on a day.
+func (g grid) effectLabels(day plan.Day, e *plan.CalendarEntry) []dayLine {
 	parts := g.partsOfScope(e.Who)
 	switch e.What {
 	case plan.Away:
-		add(g.absenceLabel(e), nil)
-
-		// Name the services whose desks are all absent.
-		unserved := filter(g.plan.ServicesOf(*e), day.AllAbsent)
-		if unserved != nil && !g.scope.is(serviceKind) {
-			add(g.shortHours(calendar.Span{}), subjectsOf(serviceKind, unserved)) // empty hours read "closed"
-		}
+		return g.absenceLabels(day, e)
 	case plan.OtherRoom:
-		add(periodtext.Join(", ", e.Address, g.localize(i18n.Room(e.Room))), parts)
+		return g.deviation(periodtext.Join(", ", e.Address, g.localize(i18n.Room(e.Room))), parts)
 	case plan.OtherAccess:
-		if !g.scope.is(serviceKind) { // a service's cell gets this from accessLine
-			add(g.localize(answerName(string(e.Access))), parts)
+		if g.scope.is(serviceKind) { // a service's cell gets this from accessLine
+			return nil
 		}
+		return g.deviation(g.localize(answerName(string(e.Access))), parts)
 	case plan.NoNewBookings:
 		what := g.localize(phrase.T("differs.no_new_bookings"))
 		if e.During.Valid() {
 			what = g.shortHours(e.During) + " " + what
 		}
-		add(what, parts)
+		return g.deviation(what, parts)
 	case plan.OnlySentence:
-		add(e.Sentence.In(g.env.Lang), nil)
-	default: // closures and all kinds of hours: show the resulting hours of each part
-		for _, s := range slices.Concat(parts, g.partsOfScope(e.Except)) {
-			if !s.is(siteKind) && len(lines) < maxLines { // buildings get their lines from otherBuildings
-				open, _ := hoursOf(g.plan, day, s)
-				add(g.shortHours(open), []subject{s})
-			}
+		return g.deviation(e.Sentence.In(g.lang), nil)
+	}
+	return g.hoursLabels(day, e, parts)
+}
+
+// deviation returns the line "what: who", or only what if who is nil.
+func (g grid) deviation(what string, who []subject) []dayLine {
+	return []dayLine{{deviationLine, periodtext.Join(": ", what, g.namesOf(who))}}
+}
+
+// hoursLabels returns the labels of a closure or of any kind of hours: the resulting hours of each
+// part that the entry names or excepts.
+func (g grid) hoursLabels(day plan.Day, e *plan.CalendarEntry, parts []subject) (lines []dayLine) {
+	for _, s := range slices.Concat(parts, g.partsOfScope(e.Except)) {
+		if !s.is(siteKind) && len(lines) < maxLines { // buildings get their lines from otherBuildings
+			open, _ := hoursOf(g.plan, day, s)
+			lines = append(lines, g.hoursLine(open, g.nameOf(s)))
 		}
-		if parts == nil { // the cell's hours show the effect, so only the explanation is added
-			lines = append(lines, cell(page.Plain, e.Sentence.In(g.env.Lang)))
-		}
+	}
+	if parts == nil { // the cell's hours show the effect, so only the explanation is added
+		lines = append(lines, dayLine{plainLine, e.Sentence.In(g.lang)})
+	}
+	return lines
+}
+
+// absenceLabels names the absent desks, and the services that are left without any desk.
+func (g grid) absenceLabels(day plan.Day, e *plan.CalendarEntry) []dayLine {
+	lines := g.deviation(g.absenceLabel(e), nil)
+	unserved := filter(g.plan.ServicesOf(*e), day.AllAbsent)
+	if unserved != nil && !g.scope.is(serviceKind) {
+		lines = append(lines, g.hoursLine(calendar.Span{}, g.namesOf(subjectsOf(serviceKind, unserved))))
 	}
 	return lines
 }

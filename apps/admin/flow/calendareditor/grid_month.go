@@ -12,6 +12,9 @@ import (
 	"okienko/office/calendar"
 )
 
+// The calendar grid shows five weeks, from the Monday in Model.monday. This file puts it on the page,
+// scrolls it to the form's days, and passes the days that the user picks to the form.
+
 const (
 	monthID     = "month" // the block that contains the grid
 	shownWeeks  = 5
@@ -47,7 +50,7 @@ func (m *Model) revealPeriod() {
 	}
 
 	first := p.Bounds().From
-	if coming := m.firstDates(p); len(coming) > 0 {
+	if coming := firstDates(p, m.today()); len(coming) > 0 {
 		first = coming[0]
 	}
 	last := cmp.Or(p.Bounds().To, first)

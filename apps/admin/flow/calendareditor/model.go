@@ -227,28 +227,6 @@ func (m *Model) newID() plan.EntryID {
 // AtHome reports whether the calendar is shown, rather than the review page.
 func (m Model) AtHome() bool { return m.nav.AtHome() }
 
-// HasUnsavedEntry reports whether the form contains an edited entry, finished or not, that has not
-// been saved. Chosen days without an effect do not count as an entry.
-func (m Model) HasUnsavedEntry() bool { return m.form.what != "" && m.form.isTouched }
-
-// WarnUnsaved warns of an unsaved entry before the window closes.
-func (m Model) WarnUnsaved() Model {
-	m.nav.Warn(phrase.T("dates.not_saved"))
-	return m
-}
-
-// WarnOnce shows a warning if an entry is unsaved, unless the same warning has been shown since the
-// last edit or a change is being sent. It reports whether it has shown the warning.
-func (m Model) WarnOnce(warning phrase.Text) (Model, bool) {
-	if !m.HasUnsavedEntry() || m.form.warning == warning.Key || m.nav.Busy() {
-		return m, false
-	}
-	m.form.warning = warning.Key
-	m.nav.GoHome()
-	m.nav.Warn(warning)
-	return m, true
-}
-
 // WithoutContacts hides the contact details of the residents who would lose an appointment.
 func (m Model) WithoutContacts() Model {
 	m.callList = displaced.Model{}

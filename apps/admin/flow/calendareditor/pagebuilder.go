@@ -1,7 +1,6 @@
 package calendareditor
 
 import (
-	"slices"
 	"strconv"
 
 	"okienko/apps/admin/flow/section"
@@ -85,27 +84,14 @@ func (pb *pageBuilder) button(id, label string, do func()) screen.Item {
 // calendarPage builds the main page: the grid with the entry list or the preview on the left, and
 // the form on the right.
 func (pb *pageBuilder) calendarPage() {
-	pb.Page.Focus = monthID
 	const gridShare = 0.67 // of the page's width
 	pb.Page.LeftShare = gridShare
-	if !pb.isForTyping {
+	pb.Page.Focus = monthID
+	if pb.isForTyping {
+		pb.questionFields() // nothing else on the left takes text
+	} else {
 		pb.header()
-		pb.UseColumn(&pb.Page.Top)
-		pb.toolbar()
-		pb.UseColumn(&pb.Page.Left)
-		pb.month()
-	}
-
-	pb.questionFields()
-	if !pb.isForTyping {
-		if !pb.form.colleagueNote.Empty() {
-			pb.Note(page.Warning, pb.form.colleagueNote).ID = "colleague"
-		}
-		if pb.draft.next == nil {
-			pb.entryList()
-		} else {
-			pb.consequences(&pb.draft.preview, &pb.draft.entry)
-		}
+		pb.leftColumn()
 	}
 
 	pb.UseRightColumn()
@@ -114,14 +100,36 @@ func (pb *pageBuilder) calendarPage() {
 	} else {
 		pb.fields()
 	}
-	if pb.form.what == "" {
+
+	if pb.form.what == "" { // no entry is begun
 		pb.unexpectedOpeningPrompt()
 		pb.doneToday()
-		return
+	} else {
+		pb.formButtons()
 	}
+}
 
+func (pb *pageBuilder) leftColumn() {
+	pb.UseColumn(&pb.Page.Top)
+	pb.toolbar()
+	pb.UseColumn(&pb.Page.Left)
+	pb.month()
+	pb.questionFields()
+
+	if !pb.form.colleagueNote.Empty() {
+		pb.Add(warning("colleague", pb.form.colleagueNote))
+	}
+	if pb.draft.hasPreview() {
+		pb.addShortPreview(&pb.draft)
+	} else {
+		pb.entryList()
+	}
+}
+
+func (pb *pageBuilder) formButtons() {
 	pb.addEnterKey()
 	pb.FooterButton(pb.button("cancel", "dates.do_cancel", pb.closeForm), "")
+
 	label := "setup.do_changes"
 	if pb.openQuestion() != "" {
 		label = "dates.do_question"
@@ -160,18 +168,4 @@ func (pb *pageBuilder) toolbar() {
 		pb.button("earlier", "dates.do_earlier", turn(1-shownWeeks)),
 		pb.button("this_week", "dates.do_today", func() { pb.monday = calendar.Date{} }),
 		pb.button("later", "dates.do_later", turn(shownWeeks-1)))
-}
-
-// chooseScope shows another subject's calendar. If a new entry still has the subject that was
-// proposed for the previous scope, it gets the subject proposed for s.
-func (m *Model) chooseScope(s subject) {
-	f := &m.form
-	isNewEntry := f.what != "" && f.old.ID == ""
-	follows := isNewEntry && f.except == nil && slices.Equal(f.who, m.defaultWho(f.what))
-
-	m.scope = s
-	if follows {
-		m.setWho(m.defaultWho(f.what))
-		m.compose()
-	}
 }

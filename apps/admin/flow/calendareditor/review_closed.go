@@ -2,10 +2,8 @@ package calendareditor
 
 import (
 	"slices"
-	"strings"
 
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -15,60 +13,62 @@ import (
 // helper of another department, and shorter hours may miss a service's own hours altogether. So
 // these notes compare every service before and after the change, and name all that it closes.
 
-// noteAbsence adds notes that name the services which an absence leaves without a desk, for whole
-// days or for some hours. without is the plan without the absence.
-func (m *Model) noteAbsence(out *preview, e *plan.CalendarEntry, without *plan.Plan) {
-	if e.What != plan.Away {
-		return
+// absenceNotes names the services which an absence leaves without a desk, for whole days or for some
+// hours. without is the plan without the absence.
+func (im impact) absenceNotes(without *plan.Plan) (notes []page.Block) {
+	if im.entry.What != plan.Away {
+		return nil
 	}
 
-	own := out.next.ServicesOf(*e)
-	unserved := servicesWhere(without, out.next, slices.Collect(e.When.Dates(m.today(), searchDays)), func(was, is plan.Day, id plan.ServiceID) bool {
+	own := im.after.ServicesOf(im.entry)
+	allDates := slices.Collect(im.entry.When.Dates(im.today, searchDays))
+	unserved := servicesWhere(without, im.after, allDates, func(was, is plan.Day, id plan.ServiceID) bool {
 		// A service counts if it is in use and would be open, but all its desks are absent.
 		isUnserved := is.AllAbsent(id) && !is.Rests(id) && is.Service(id).Planned.Valid()
 		return isUnserved && (slices.Contains(own, id) || !was.AllAbsent(id))
 	})
-
 	if unserved != nil {
-		out.note("closes", page.Warning, phrase.T("dates.unserved", "Names", m.allNames(unserved)))
+		notes = append(notes, warning(closesNote, phrase.T("dates.unserved", "Names", im.allNames(unserved))))
 	}
 
-	shortened := servicesWhere(without, out.next, m.firstDates(e.When), func(was, is plan.Day, id plan.ServiceID) bool {
+	shortened := servicesWhere(without, im.after, im.dates, func(was, is plan.Day, id plan.ServiceID) bool {
 		return !slices.Contains(unserved, id) && was.Service(id).Hours.Outside(is.Service(id).Hours).Valid()
 	})
 	if shortened != nil {
-		out.note("closes_partly", page.Warning, phrase.T("dates.unserved_partly", "Names", m.allNames(shortened)))
+		notes = append(notes, warning("closes_partly", phrase.T("dates.unserved_partly", "Names", im.allNames(shortened))))
 	}
+	return notes
 }
 
-// noteOtherClosed adds a note that names the services which c closes for a whole day, unless c is an
-// absence or says so itself.
-func (m *Model) noteOtherClosed(out *preview, c change) {
+// otherClosedNotes names the services which c closes for a whole day, unless c is an absence or says so
+// itself.
+func (im impact) otherClosedNotes(c change) []page.Block {
 	if c.to.What == plan.Away {
-		return
+		return nil
 	}
 
 	var named []plan.ServiceID
 	if c.to.What == plan.Closed || c.to.What == plan.OfferedOnly {
-		named = out.next.ServicesOf(c.to)
+		named = im.after.ServicesOf(c.to)
 	}
-	if c.closure != nil && c.closure.to.ID != "" {
-		named = append(named, out.next.ServicesOf(c.closure.to)...)
+	if c.savesClosure() {
+		named = append(named, im.after.ServicesOf(c.closure.to)...)
 	}
 
 	var dates []calendar.Date
 	for _, e := range []plan.CalendarEntry{c.from, c.to} {
 		if e.ID != "" {
-			dates = append(dates, m.firstDates(e.When)...)
+			dates = append(dates, firstDates(e.When, im.today)...)
 		}
 	}
 
-	closed := servicesWhere(m.plan, out.next, dates, func(was, is plan.Day, id plan.ServiceID) bool {
+	closed := servicesWhere(im.before, im.after, dates, func(was, is plan.Day, id plan.ServiceID) bool {
 		return !slices.Contains(named, id) && was.Service(id).Hours.Valid() && !is.Service(id).Hours.Valid()
 	})
-	if closed != nil {
-		out.note("closes", page.Warning, phrase.T("dates.closes", "Names", m.allNames(closed)))
+	if closed == nil {
+		return nil
 	}
+	return []page.Block{warning(closesNote, phrase.T("dates.closes", "Names", im.allNames(closed)))}
 }
 
 // servicesWhere returns the services that match on any of the dates, in the plan's order. match
@@ -88,9 +88,4 @@ func servicesWhere(before, after *plan.Plan, dates []calendar.Date, match func(w
 		}
 	}
 	return ids
-}
-
-// allNames names services, however many there are.
-func (m *Model) allNames(ids []plan.ServiceID) string {
-	return strings.Join(builder.Map(subjectsOf(serviceKind, ids), m.nameOf), "; ")
 }

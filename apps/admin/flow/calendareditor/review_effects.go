@@ -4,14 +4,10 @@ import (
 	"slices"
 	"strconv"
 
-	"okienko/apps/admin/flow/displaced"
-	"okienko/internal/text/calendartext"
 	"okienko/internal/text/hourstext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/refusal"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -35,8 +31,23 @@ type preview struct {
 	blocker  phrase.Text       // why the change cannot be applied; empty if it can
 }
 
-func (p *preview) note(id string, severity page.Severity, text phrase.Text) {
-	p.notes = append(p.notes, page.Block{Kind: page.Note, ID: id, Severity: severity, Text: text})
+// The IDs of the notes on which other parts of a page depend.
+const (
+	closesNote    = "closes"    // the change closes services that it does not name
+	ownTimesNote  = "own_times" // it adds hours in which nothing can be booked
+	fromTodayNote = "today"     // it applies already today
+)
+
+func (p *preview) hasNote(id string) bool {
+	return slices.ContainsFunc(p.notes, func(b page.Block) bool { return b.ID == id })
+}
+
+func warning(id string, text phrase.Text) page.Block {
+	return page.Block{Kind: page.Note, ID: id, Severity: page.Warning, Text: text}
+}
+
+func remark(id string, text phrase.Text) page.Block {
+	return page.Block{Kind: page.Note, ID: id, Severity: page.Info, Text: text}
 }
 
 // The values of previewOf's isThorough argument. The preview is quick after each keystroke, and
@@ -59,46 +70,53 @@ func (m *Model) previewOf(c change, isThorough bool) preview {
 	if showsAppointments && (isThorough || len(out.lost) > 0) {
 		out.keepable = appointments.Keepable(after)
 	}
+
+	im := m.impactOf(c, out.next)
 	if isThorough {
-		out.notes = appointments.RoomNotes(out.next, m.env.Now)
-		m.noteOtherClosed(&out, c)
+		out.notes = append(appointments.RoomNotes(out.next, m.env.Now), im.otherClosedNotes(c)...)
 	}
 	if len(out.restored) > 0 {
-		out.note("restored", page.Warning, phrase.T("dates.restored", "Number", strconv.Itoa(len(out.restored))))
+		out.notes = append(out.notes, warning("restored", phrase.T("dates.restored", "Number", strconv.Itoa(len(out.restored)))))
 	}
-
-	e := c.to
-	if c.from.What == plan.OfferedOnly && e.What != plan.OfferedOnly { // a season no longer limits the days
-		out.note("season", page.Warning, phrase.T("dates.season_removed"))
+	if c.from.What == plan.OfferedOnly && c.to.What != plan.OfferedOnly { // a season no longer limits the days
+		out.notes = append(out.notes, warning("season", phrase.T("dates.season_removed")))
 	}
-	if e.ID == "" || e.When.EndsBefore(m.today()) { // a removal or a past entry announces nothing
+	if c.to.ID == "" || c.to.When.EndsBefore(m.today()) { // a removal or a past entry announces nothing
 		return out
 	}
 
-	out.lines = hourstext.Announcement(out.days, m.daysWithout(c.from), e, m.today(), m.form.shownLang(m.env.Lang))
-	if c.closure != nil && c.closure.to.ID != "" {
-		closed := hourstext.Announcement(out.days, m.daysWithout(c.from), c.closure.to, m.today(), m.form.shownLang(m.env.Lang))
-		out.lines = append(out.lines, filter(closed, func(line string) bool { return !slices.Contains(out.lines, line) })...)
-	}
-	if isThorough && out.lines != nil {
-		out.heading = m.headingOfLater(out.days, e)
-	}
-	m.noteConflicts(&out, &e)
-	m.noteLeftOpen(&out, &e)
-
-	m.noteClosedDays(&out, &e)
-	m.noteAbsence(&out, &e, m.planAfter(change{from: c.from}))
-	m.noteUnbookable(&out, &e)
-	if isThorough {
-		m.noteOwnTimes(&out, &e)
-		m.noteNoTurn(&out, &e)
-		m.noteDarkDisplays(&out, &e)
+	out.lines = m.announcement(c, out.days)
+	out.notes = slices.Concat(out.notes,
+		m.conflictNotes(out.next, &c.to),
+		im.leftOpenNotes(),
+		im.openedDaysNotes(),
+		im.absenceNotes(m.planAfter(change{from: c.from})),
+		im.unbookableNotes())
+	if !isThorough {
+		return out
 	}
 
-	if isThorough && e.When.Has(m.today()) {
-		out.note("today", page.Warning, phrase.T("dates.from_today"))
+	if out.lines != nil {
+		out.heading = m.headingOfLater(out.days, c.to)
+	}
+	out.notes = slices.Concat(out.notes, im.ownTimesNotes(), im.noTurnNotes(), im.darkDisplayNotes(m.displays, m.env.Zone))
+	if c.to.When.Has(m.today()) {
+		out.notes = append(out.notes, warning(fromTodayNote, phrase.T("dates.from_today")))
 	}
 	return out
+}
+
+// announcement returns the lines that residents will read about what c saves. after are the days after c.
+func (m *Model) announcement(c change, after plan.Days) []string {
+	before := m.daysWithout(c.from)
+	lang := m.form.shownLang(m.env.Lang)
+	lines := hourstext.Announcement(after, before, c.to, m.today(), lang)
+	if !c.savesClosure() {
+		return lines
+	}
+
+	closed := hourstext.Announcement(after, before, c.closure.to, m.today(), lang)
+	return append(lines, filter(closed, func(line string) bool { return !slices.Contains(lines, line) })...)
 }
 
 // headingOfLater returns a heading that says from when an entry will be announced. It is empty if
@@ -116,186 +134,4 @@ func (m *Model) headingOfLater(days plan.Days, e plan.CalendarEntry) phrase.Text
 		return phrase.T("dates.told_online_now", "Date", day(onScreens))
 	}
 	return phrase.T("dates.told_online_from", "Online", day(onWebsite), "Date", day(onScreens))
-}
-
-// blockerOf returns the reason why c cannot be applied, or an empty text if it can. next is the
-// plan after c.
-func (m *Model) blockerOf(c change, next *plan.Plan, isThorough bool) phrase.Text {
-	e := c.to
-	today := m.today()
-	if r := m.env.Forbids(m.commandFor(c)); r != nil {
-		return refusal.Text(r)
-	}
-	if c.closure != nil {
-		if r := m.env.Forbids(m.commandFor(*c.closure)); r != nil {
-			return refusal.Text(r)
-		}
-	}
-
-	// A change that is sent as a whole plan must leave a valid plan.
-	if isThorough && c.edit != nil {
-		if problems := next.Check(); len(problems) > 0 {
-			return problemText(problems[0])
-		}
-	}
-
-	isOver := e.When.EndsBefore(today)
-
-	// The cases without a body let the change pass. The remaining cases refuse an entry that lies
-	// in the past, that overfills the calendar, or that changes nothing.
-	switch {
-	case e.ID == "", c.isUndo: // no new entry is to be judged
-	case isOver && e.When.Bounds().From == c.from.When.Bounds().From: // the user ends an entry early
-	case isOver:
-		return phrase.T("dates.past", "Days", calendartext.FormatWhen(calendartext.When{Period: e.When}, m.env.Lang))
-	// A calendar that is over the limit already may still change, as long as it does not grow.
-	case comingCount(next, today) > max(plan.MaxEntries, comingCount(m.plan, today)):
-		return phrase.T("dates.too_many", "Number", strconv.Itoa(plan.MaxEntries))
-	// An entry that has begun need not have an effect any more: only a weekend of it may be left.
-	case c.from.ID != "" && e.When.Bounds().From.Before(today):
-	case !isThorough && m.draft.errors != nil: // an answer may yet give it an effect
-	// A quick preview searches for an effect only in an entry of fewer than sampleDates days.
-	case (isThorough || len(m.firstDates(e.When)) < sampleDates) && !m.hasEffect(c, next):
-		return m.noEffectText(&e)
-	}
-	return phrase.Text{}
-}
-
-// comingCount returns the number of calendar entries that are not over yet.
-func comingCount(p *plan.Plan, today calendar.Date) (n int) {
-	for i := range p.Calendar {
-		if !p.Calendar[i].When.EndsBefore(today) {
-			n++
-		}
-	}
-	return n
-}
-
-// hasEffect reports whether the entry that c saves changes anything from today on. next is the plan
-// after c.
-func (m *Model) hasEffect(c change, next *plan.Plan) bool {
-	if c.closure != nil && c.closure.to.ID != "" { // A closure is added only if it closes something.
-		return true
-	}
-	return next.HasEffect(c.to, m.today())
-}
-
-// noEffectText returns the most likely reason why e changes nothing.
-func (m *Model) noEffectText(e *plan.CalendarEntry) phrase.Text {
-	switch {
-	case m.firstDates(e.When) == nil:
-		return phrase.T("dates.no_such_day")
-	case e.What == plan.OnDuty && !e.HasHours():
-		return phrase.T("dates.no_effect_hours")
-	case e.What == plan.Closed:
-		return phrase.T("dates.closed_anyway")
-	case e.What == plan.NoNewBookings:
-		return phrase.T("dates.unbookable_anyway")
-	case e.Opens > 0 || e.Closes > 0:
-		return phrase.T("dates.no_effect_one_end")
-	case e.TicketHours.From > 0:
-		return phrase.T("dates.no_effect_early", "Setting", m.localize(phrase.T("setup.field.rule_tickets_before")))
-	}
-	return phrase.T("dates.no_effect")
-}
-
-// noteClosedDays adds a note that names the closed days which e opens.
-func (m *Model) noteClosedDays(out *preview, e *plan.CalendarEntry) {
-	if e.What != plan.OtherHours {
-		return
-	}
-
-	opened := filter(hourChanges(m.plan, out.next, namedSubjects(out.next, e), m.firstDates(e.When)), func(s hourChange) bool { return !s.was.Valid() })
-	days := slices.Compact(builder.Map(opened, func(s hourChange) string { return displaced.DayText(m.env.Lang, s.date) }))
-	if len(days) > 0 {
-		out.note("opens", page.Info, phrase.T("dates.opens", "Names", shortList(days)))
-	}
-}
-
-// noteUnbookable warns if e promises appointments for services that take no bookings.
-func (m *Model) noteUnbookable(out *preview, e *plan.CalendarEntry) {
-	open := *e // Its subjects are the ones that stay open. For a closure, they are the exceptions.
-	p := out.next
-	if e.What == plan.Closed {
-		open = plan.CalendarEntry{Who: e.Except}
-	}
-	if e.Access == "" || e.Access == plan.TicketsOnly {
-		return
-	}
-
-	day := p.On(m.today())
-	services := filter(p.ServicesOf(open), func(id plan.ServiceID) bool { return !day.Rests(id) && p.Served(id) })
-	lacking := filter(services, func(id plan.ServiceID) bool { return !p.TakesBookings(id) })
-	// "Tickets and appointments" for a whole department needs no warning just because some of its services have only
-	// tickets.
-	ticketsRemain := e.Access == plan.BothWays && !e.TicketHours.Valid()
-	isMeantForTheOthers := open.Who.Services == nil && len(lacking) < len(services)
-	isHarmless := ticketsRemain && isMeantForTheOthers
-	if lacking != nil && !isHarmless {
-		out.note("unbookable", page.Warning, phrase.T("dates.unbookable", "Names", m.namesOf(subjectsOf(serviceKind, lacking))))
-	}
-}
-
-// noteOwnTimes warns if e adds hours in which a service has no appointments, because its bookable
-// times do not follow the opening hours.
-func (m *Model) noteOwnTimes(out *preview, e *plan.CalendarEntry) {
-	if e.Access != "" || !e.HasHours() || e.What == plan.Closed {
-		return
-	}
-
-	services := filter(out.next.ServicesOf(*e), func(id plan.ServiceID) bool {
-		return slices.ContainsFunc(out.next.Appointments, func(offer plan.Offer) bool {
-			return !offer.WhenOpen && slices.Contains(offer.Services, id) // the offer has fixed times
-		})
-	})
-
-	var lacking []plan.ServiceID
-	for _, d := range m.firstDates(e.When) {
-		was, is := m.plan.On(d), out.next.On(d)
-		lacking = append(lacking, filter(services, func(id plan.ServiceID) bool {
-			added := is.Service(id).Hours.Outside(was.Service(id).Hours)
-			return !slices.Contains(lacking, id) && added.Valid() && !is.Appointments(id).Within(added).Valid()
-		})...)
-	}
-	if lacking != nil {
-		out.note("own_times", page.Warning, phrase.T("dates.own_times", "Names", m.namesOf(subjectsOf(serviceKind, lacking))))
-	}
-}
-
-// noteNoTurn warns if e leaves a bookable service, on some day, with neither tickets nor times to
-// book.
-func (m *Model) noteNoTurn(out *preview, e *plan.CalendarEntry) {
-	if e.Access != plan.AppointmentsOnly {
-		return
-	}
-
-	services := filter(out.next.ServicesOf(*e), out.next.TakesBookings)
-	var lacking []plan.ServiceID
-	for _, d := range m.firstDates(e.When) {
-		day := out.next.On(d)
-		lacking = append(lacking, filter(services, func(id plan.ServiceID) bool {
-			return !slices.Contains(lacking, id) && day.Service(id).IsByAppointment() && !day.Appointments(id).Valid()
-		})...)
-	}
-	if lacking != nil {
-		out.note("no_turn", page.Warning, phrase.T("dates.no_turn", "Names", m.namesOf(subjectsOf(serviceKind, lacking))))
-	}
-}
-
-// noteDarkDisplays warns of displays whose own hours would leave them dark during the hours that e
-// adds.
-func (m *Model) noteDarkDisplays(out *preview, e *plan.CalendarEntry) {
-	var names []string
-	for _, display := range m.displays {
-		missesAddedHours := func(d calendar.Date) bool {
-			added := display.Settings.OpeningHours(out.next, d).Outside(display.Settings.OpeningHours(m.plan, d))
-			return added.Valid() && out.next.On(d).KeepsHours(display.Settings.Unit) && display.IsDarkWhileOpen(out.next, d, m.env.Zone)
-		}
-		if slices.ContainsFunc(m.firstDates(e.When), missesAddedHours) {
-			names = append(names, display.Name)
-		}
-	}
-	if names != nil {
-		out.note("dark", page.Warning, phrase.T("dates.dark", "Names", shortList(names)))
-	}
 }

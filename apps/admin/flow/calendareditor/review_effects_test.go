@@ -82,8 +82,8 @@ func TestAListThatMayBeOfEitherYearAsksForIt(t *testing.T) {
 	for text, want := range map[string]string{"13 February, 4 December": "dates.fault_year", "some day": "dates.fault_days"} {
 		w := newManager(t, town())
 		w.m.typeDays(text)
-		if w.m.form.typed.Period.Days != nil || w.m.daysError().Key != want {
-			t.Errorf("%s: got %v and %v, want %s", text, w.m.form.typed, w.m.daysError(), want)
+		if w.m.form.typed.Period.Days != nil || w.m.form.daysError(w.m.today()).Key != want {
+			t.Errorf("%s: got %v and %v, want %s", text, w.m.form.typed, w.m.form.daysError(w.m.today()), want)
 		}
 	}
 }

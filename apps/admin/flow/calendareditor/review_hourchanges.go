@@ -16,8 +16,8 @@ const (
 )
 
 // firstDates returns up to [sampleDates] days of p, from today on.
-func (m *Model) firstDates(p calendar.Period) (all []calendar.Date) {
-	for d := range p.Dates(m.today(), searchDays) {
+func firstDates(p calendar.Period, today calendar.Date) (all []calendar.Date) {
+	for d := range p.Dates(today, searchDays) {
 		all = append(all, d)
 		if len(all) == sampleDates {
 			break
@@ -27,9 +27,9 @@ func (m *Model) firstDates(p calendar.Period) (all []calendar.Date) {
 }
 
 // sharedDates returns the first few days, from today on, that two periods have in common.
-func (m *Model) sharedDates(a, b calendar.Period) (all []calendar.Date) {
+func sharedDates(a, b calendar.Period, today calendar.Date) (all []calendar.Date) {
 	const maxDates = 4 // more than a long weekend
-	from := slices.MaxFunc([]calendar.Date{m.today(), a.Bounds().From, b.Bounds().From}, calendar.Date.Compare)
+	from := slices.MaxFunc([]calendar.Date{today, a.Bounds().From, b.Bounds().From}, calendar.Date.Compare)
 	for d := range a.Dates(from, searchDays) {
 		if b.EndsBefore(d) || len(all) == maxDates {
 			break
@@ -132,4 +132,14 @@ func subjectsIn(list []hourChange) (all []subject) {
 		}
 	}
 	return all
+}
+
+// openedDates returns the dates on which the changes open something that was closed all day.
+func openedDates(changes []hourChange) (dates []calendar.Date) {
+	for _, c := range changes {
+		if !c.was.Valid() {
+			dates = append(dates, c.date)
+		}
+	}
+	return slices.Compact(dates)
 }

@@ -66,7 +66,7 @@ func TestTheReviewNamesTheServicesOfAnAbsentStandIn(t *testing.T) {
 
 		got := english(w.block(id).Text)
 		for _, service := range []plan.ServiceID{"tax", "pay"} {
-			if name := w.m.allNames([]plan.ServiceID{service}); !strings.Contains(got, name) {
+			if name := w.m.wording().allNames([]plan.ServiceID{service}); !strings.Contains(got, name) {
 				t.Errorf("%v: got %q, want %q in it", during, got, name)
 			}
 		}

@@ -1,9 +1,7 @@
 package calendareditor
 
 import (
-	"cmp"
 	"slices"
-	"strconv"
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
@@ -146,47 +144,13 @@ func (s subject) services(p *plan.Plan) []plan.ServiceID {
 	return p.ServicesOf(plan.CalendarEntry{Who: joined(s)})
 }
 
-// nameOf returns the name of s in the window's language. A subject without a name gets the office's
-// name.
-func (m *Model) nameOf(s subject) string {
-	var name plan.Names
-	p := m.plan
-
-	switch s.kind {
-	case officeKind:
-		return m.localize(phrase.T("dates.whole_office"))
-	case deskKind:
-		desk, _ := p.Desk(plan.DeskID(s.id))
-		return m.localize(phrase.T("dates.desk", "Number", strconv.Itoa(desk.Number)))
-	case siteKind:
-		site, _ := p.Site(plan.SiteID(s.id))
-		name = site.Name
-	case unitKind:
-		unit, _ := p.Unit(plan.UnitID(s.id))
-		name = unit.Name
-	case departmentKind:
-		department, _ := p.Department(plan.DepartmentID(s.id))
-		name = department.Short
-		if name.Main() == "" {
-			name = department.Name
-		}
-	case serviceKind:
-		service, _ := p.Service(plan.ServiceID(s.id))
-		name = service.Name
-	}
-
-	return cmp.Or(name.In(m.env.Lang), m.plan.Name.In(m.env.Lang))
-}
-
-func (m *Model) namesOf(list []subject) string { return shortList(builder.Map(list, m.nameOf)) }
-
 // subjectOptions returns the options of a drop-down of subjects. If the office has only one
 // building, that building is left out unless it is chosen.
 func (m *Model) subjectOptions(list, chosen []subject, choose func(subject)) (all []builder.Option) {
 	for _, s := range list {
 		option := builder.Option{
 			ID:     string(s.kind) + " " + s.id,
-			Label:  phrase.Literal(m.nameOf(s)),
+			Label:  phrase.Literal(m.wording().nameOf(s)),
 			On:     slices.Contains(chosen, s),
 			Choose: func() { choose(s) },
 		}
@@ -197,7 +161,7 @@ func (m *Model) subjectOptions(list, chosen []subject, choose func(subject)) (al
 			option.ID = "office"
 		case s.is(deskKind):
 			department, _ := s.parent(m.plan)
-			option.Detail = phrase.Literal(m.nameOf(department))
+			option.Detail = phrase.Literal(m.wording().nameOf(department))
 		default:
 			option.Detail = phrase.T("dates.subject." + string(s.kind))
 		}

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strconv"
 
-	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
@@ -15,7 +14,8 @@ import (
 // Today differs from other days, because staff can change it without changing the plan. They can
 // stop a service's tickets, for a while or for the rest of the day. And a desk can "help": it calls
 // the tickets of another department's service while nobody is at that service's own desks. The texts
-// call such a helper a stand-in. This file adds those changes to the grid and to the preview.
+// call such a helper a stand-in. This file works out today as it is, and as a [change] to the
+// calendar would leave it.
 
 // actualDays returns the days of the plan in force, with what staff have done today.
 func (m *Model) actualDays() plan.Days {
@@ -73,115 +73,33 @@ func waitingByService(q *queue.State) map[plan.ServiceID]int {
 }
 
 // waitingNotes warns of the residents who wait for a service that a change closes at once, for the
-// rest of the day or for a while. days are the days after the change. It reports whether it has
-// added a note.
-func (pb *pageBuilder) waitingNotes(days plan.Days) (isShown bool) {
-	clock := pb.env.Now.Time().In(pb.env.Zone)
+// rest of the day or for a while. days are the days after the change.
+func (m *Model) waitingNotes(days plan.Days) (notes []page.Block) {
+	if len(m.waiting) == 0 {
+		return nil
+	}
+	clock := m.env.Now.Time().In(m.env.Zone)
 	restOfDay := calendar.Span{From: calendar.TimeOfDay(clock.Hour()*60 + clock.Minute()), To: calendar.AllDay().To}
-	before, after := pb.actualDays().On(pb.today()), days.On(pb.today())
+	before, after := m.actualDays().On(m.today()), days.On(m.today())
 
 	var shut, delayed int
-	for id, n := range pb.waiting {
+	for id, n := range m.waiting {
 		was, is := before.Service(id).Hours.Within(restOfDay), after.Service(id).Hours.Within(restOfDay)
-		switch {
-		case !was.Valid(): // it would not have opened again today anyway
-		case !is.Valid():
+		if !was.Valid() { // it would not have opened again today anyway
+			continue
+		}
+		if !is.Valid() {
 			shut += n
-		case is.From > was.From:
+		} else if is.From > was.From {
 			delayed += n
 		}
 	}
 
 	if shut > 0 {
-		pb.Note(page.Warning, phrase.T("dates.waiting_closed", "Number", strconv.Itoa(shut))).ID = "waiting_closed"
+		notes = append(notes, warning("waiting_closed", phrase.T("dates.waiting_closed", "Number", strconv.Itoa(shut))))
 	}
 	if delayed > 0 {
-		pb.Note(page.Warning, phrase.T("dates.waiting_break", "Number", strconv.Itoa(delayed))).ID = "waiting_break"
+		notes = append(notes, warning("waiting_break", phrase.T("dates.waiting_break", "Number", strconv.Itoa(delayed))))
 	}
-	return shut+delayed > 0
-}
-
-// doneToday lists what staff have changed today, which today's cell has to cut short. It adds
-// nothing if only other days are chosen.
-func (pb *pageBuilder) doneToday() {
-	today := pb.today()
-	chosen := pb.form.period()
-	showsOtherDays := chosen.Days != nil && !chosen.Has(today)
-	if pb.staffToday.Date != today || showsOtherDays {
-		return
-	}
-
-	for i, line := range pb.staffLines(pb.actualDays()) {
-		if i == 0 {
-			pb.Heading(phrase.T("dates.do_today"))
-		}
-		pb.Body(phrase.Literal(line))
-	}
-}
-
-// callingHelpers returns, for each service, the desks of other departments that call its tickets
-// now. A desk that would help only after a long wait is left out, since residents are told
-// meanwhile that nobody serves.
-func callingHelpers(q *queue.State, today plan.Today, now queue.Moment) map[plan.ServiceID][]plan.DeskID {
-	helpers := make(map[plan.ServiceID][]plan.DeskID)
-	for _, s := range today.Services {
-		for _, desk := range s.Helpers {
-			if q.Serves(desk, s.Service, now) {
-				helpers[s.Service] = append(helpers[s.Service], desk)
-			}
-		}
-	}
-	return helpers
-}
-
-// staffLines returns a line for each of today's stops and stand-ins within the scope. Each line
-// ends with its services, unless the scope is a single service.
-func (m *Model) staffLines(days plan.Days) (lines []string) {
-	p := days.Plan
-	day := days.On(days.Today.Date)
-	names := make(map[string][]string) // the names of the services for each line
-
-	for _, s := range days.Today.Services {
-		service := subject{serviceKind, string(s.Service)}
-		s.Helpers = m.helpers[s.Service] // s is a copy; only the helpers who call now are named
-		isAsPlanned := s.Stop == (calendar.Break{}) && len(s.Helpers) == 0
-		if isAsPlanned || !service.isWithin(p, m.scope) {
-			continue
-		}
-		for _, text := range staffTexts(day, s) {
-			line := m.localize(text)
-			if names[line] == nil {
-				lines = append(lines, line)
-			}
-			names[line] = append(names[line], m.nameOf(service))
-		}
-	}
-
-	if !m.scope.is(serviceKind) {
-		for i, line := range lines {
-			lines[i] += ": " + shortList(names[line])
-		}
-	}
-	return lines
-}
-
-// staffTexts describes a service's pause or early stop today, and the desks that stand in for it.
-func staffTexts(day plan.Day, s plan.ServiceToday) (all []phrase.Text) {
-	switch own := day.Service(s.Service); {
-	case !own.Hours.Valid():
-		return nil
-	case own.Pause != calendar.Break{}:
-		all = append(all, phrase.T("dates.paused", "Time", calendartext.FormatTime(own.Pause.To)))
-	case own.Tickets != own.TicketHours(): // staff have stopped the tickets earlier than planned
-		// The time shown is the end of the tickets, or the opening time if tickets are stopped for
-		// the whole day.
-		all = append(all, phrase.T("dates.stopped", "Time", calendartext.FormatTime(max(own.Tickets.To, own.Hours.From))))
-	}
-
-	for _, desk := range day.Desks(s.Service) {
-		if slices.Contains(s.Helpers, desk.ID) {
-			all = append(all, phrase.T("dates.stands_in", "Number", strconv.Itoa(desk.Number)))
-		}
-	}
-	return all
+	return notes
 }

@@ -37,7 +37,7 @@ func (m *Model) unexpectedOpeningText(s legacydates.UnexpectedOpening) phrase.Te
 	days := builder.Map(s.Days, func(d calendar.Date) string {
 		return i18n.Weekday(m.env.Lang, d.Weekday()) + ", " + calendartext.FormatDate(d)
 	})
-	return phrase.T(key, "Name", m.nameOf(subject{siteKind, string(s.Site)}), "Days", shortList(days))
+	return phrase.T(key, "Name", m.wording().nameOf(subject{siteKind, string(s.Site)}), "Days", shortList(days))
 }
 
 // unexpectedOpeningPrompt asks whether the days of the first unexpected opening should be closed or

@@ -22,9 +22,9 @@ func (m Model) Warnings(w section.Env) (all []section.Warning) {
 
 		item := entryItem + string(e.ID)
 		link := section.Link("dates.do_end", section.Hours, item)
-		warning := section.NewWarning(item, section.Notice, phrase.T("dates.still_holds", "Entry", m.describe(*e)), link)
-		warning.IsLongTerm = true
-		all = append(all, warning)
+		reminder := section.NewWarning(item, section.Notice, phrase.T("dates.still_holds", "Entry", m.wording().describe(*e, m.today())), link)
+		reminder.IsLongTerm = true
+		all = append(all, reminder)
 	}
 	return all
 }
