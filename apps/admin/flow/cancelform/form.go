@@ -1,17 +1,10 @@
 package cancelform
 
 import (
-	"cmp"
-	"math"
 	"slices"
 
-	"okienko/apps/admin/flow/screenform"
 	"okienko/internal/text/i18n"
-	"okienko/internal/text/periodtext"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
-	"okienko/internal/ui/page"
-	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -80,6 +73,9 @@ func cancelledAt(a signage.Announcement) queue.Moment {
 // by somebody else.
 func (f Form) IsOutdated(o Env) bool { return len(f.subjects(o)) == 0 }
 
+// isForProgramme reports whether the editor chooses among all the rows of a programme.
+func (f Form) isForProgramme() bool { return f.subject == "" }
+
 // Restores reports whether the form restores announcements, rather than cancelling them.
 func (f Form) Restores() bool { return f.restore }
 
@@ -111,7 +107,7 @@ func (f Form) canChange(a signage.Announcement) bool {
 func (f Form) subjects(o Env) []signage.Announcement {
 	item, _ := o.Signage.Item(f.item)
 	return slices.DeleteFunc(o.announcements(item), func(a signage.Announcement) bool {
-		isSubject := f.subject == "" || Key(a) == f.subject
+		isSubject := f.isForProgramme() || Key(a) == f.subject
 		return !isSubject || !f.canChange(a)
 	})
 }
@@ -138,111 +134,10 @@ func (f Form) others(o Env) []candidate {
 	ticked := f.tickedOf(f.subjects(o))
 	return slices.DeleteFunc(o.candidates(ticked), func(other candidate) bool {
 		a := other.Announcement
-		isOfChosenProgramme := f.subject == "" && a.Item.ID == f.item
+		isOfChosenProgramme := f.isForProgramme() && a.Item.ID == f.item
 		isSubject := Key(a) == f.subject || isOfChosenProgramme
 		return isSubject || !f.canChange(a)
 	})
-}
-
-// onSameDays returns the announcements on the days of the chosen ones, sorted by date. It looks
-// only at the unit (the institution, such as a library) of the first chosen one. A poster often has
-// its date only in its picture, so an undated announcement matches every day, and comes last.
-// Likewise, if the first chosen one is undated, all of the unit's announcements match.
-func (o Env) onSameDays(chosen []signage.Announcement) (all []signage.Announcement) {
-	if len(chosen) == 0 {
-		return nil
-	}
-
-	sameDay := map[string]bool{}
-	for _, a := range chosen {
-		for _, other := range o.Signage.SameDay(a, o.Now, o.Zone) {
-			sameDay[Key(other)] = true
-		}
-	}
-
-	for _, a := range o.ofUnit(chosen[0].Item.Unit) {
-		if sameDay[Key(a)] || isUndated(a) || isUndated(chosen[0]) {
-			all = append(all, a)
-		}
-	}
-
-	slices.SortStableFunc(all, func(a, b signage.Announcement) int {
-		return cmp.Compare(cmp.Or(startTime(a), math.MaxInt64), cmp.Or(startTime(b), math.MaxInt64))
-	})
-	return all
-}
-
-// ofUnit returns all of a unit's announcements, the newest item first.
-func (o Env) ofUnit(u plan.UnitID) (all []signage.Announcement) {
-	for _, i := range slices.Backward(o.Signage.Items) {
-		if i.Unit == u {
-			all = append(all, o.announcements(i)...)
-		}
-	}
-	return all
-}
-
-// Build adds the form's controls, which write into f, to a page.
-func (f *Form) Build(b *builder.Builder, o Env) {
-	subjects := f.subjects(o)
-	others := f.others(o)
-	if len(subjects) == 0 {
-		return
-	}
-
-	if f.subject == "" {
-		b.Heading(phrase.T("calloff.which." + f.ActionID()))
-		b.SmallPrint(phrase.T("calloff.effect." + f.ActionID()))
-		f.list(b, "dates", builder.Map(subjects, o.listRow))
-		b.UseRightColumn()
-	} else {
-		b.Heading(phrase.Literal(o.DatedTitle(subjects[0])))
-		b.Body(phrase.T("calloff.effect." + f.ActionID()))
-		if !f.restore && !isUndated(subjects[0]) {
-			b.SmallPrint(phrase.T("calloff.only_moved"))
-		}
-	}
-
-	if c := shownContent(subjects[0].Item); !f.restore && c.Closes {
-		b.Warning(phrase.T("calloff.closure"))
-	} else if !f.restore && c.Kind == signage.Outage && c.At <= o.Now {
-		b.Warning(phrase.T("calloff.outage_over"))
-	}
-
-	if len(others) > 0 {
-		b.Heading(phrase.T("calloff.others"))
-		b.SmallPrint(phrase.T("calloff.others_how"))
-		f.list(b, "others", builder.Map(others, o.candidateRow))
-	} else if f.subject == "" { // the column stays, so that no row moves under the pointer
-		b.SmallPrint(phrase.T("calloff.others_later"))
-	}
-}
-
-// list adds a list in which announcements are ticked. The ID of each row is a [Key].
-func (f *Form) list(b *builder.Builder, id string, rows []page.Row) {
-	for n, row := range rows {
-		rows[n].On = slices.Contains(f.ticked, row.ID)
-	}
-	toggle := func(i int) { f.ticked = screenform.Toggled(f.ticked, rows[i].ID) }
-	b.Rows(page.Block{Kind: page.List, ID: id, Rows: rows, MultiSelect: true}, toggle)
-}
-
-func (o Env) candidateRow(c candidate) page.Row {
-	row := o.listRow(c.Announcement)
-	row.End = c.reason()
-	return row
-}
-
-// listRow returns an announcement's row, with its title, date, place and kind.
-func (o Env) listRow(a signage.Announcement) page.Row {
-	c := shownContent(a.Item)
-	where := phrase.T("editor.kind." + string(c.Kind))
-	if a.IsRow() {
-		where = phrase.T("calloff.row_of", "Title", c.MainTitle())
-	}
-	when := cmp.Or(o.WhenText(a), i18n.Localize(o.Lang, phrase.T("calloff.undated")))
-	detail := periodtext.Join(" · ", when, cmp.Or(a.Row.Place, c.Place), i18n.Localize(o.Lang, where))
-	return page.Row{ID: Key(a), Text: phrase.Literal(title(a)), Detail: phrase.Literal(detail)}
 }
 
 // Command returns the command for the ticked announcements, and the notice to show after it has

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"okienko/internal/text/periodtext"
 	"okienko/internal/text/textmatch"
@@ -62,24 +61,6 @@ func namesSingleWeekday(text string, day time.Weekday) bool {
 		weekdays := find.PartsOfKind(timescan.Weekday)
 		isRepeated := slices.ContainsFunc(weekdays, func(p timescan.Part) bool { return p.IsRepeated })
 		if !isRepeated && slices.ContainsFunc(weekdays, func(p timescan.Part) bool { return p.Weekday == day }) {
-			return true
-		}
-	}
-	return false
-}
-
-// hasWordOf reports whether text contains any of the longer words in words. Their endings may
-// differ, since Polish and Ukrainian words are declined.
-func hasWordOf(text, words string) bool {
-	const maxEnding = 2 // letters that are ignored at the end of a word
-	const minWord = 4   // letters; shorter words are mostly prepositions
-	for _, word := range strings.FieldsFunc(words, func(r rune) bool { return !textmatch.IsWordRune(r) }) {
-		length := utf8.RuneCountInString(word)
-		if length < minWord {
-			continue
-		}
-		stem := string([]rune(word)[:max(minWord, length-maxEnding)])
-		if textmatch.MatchesPrefixes(text, stem) {
 			return true
 		}
 	}

@@ -12,6 +12,10 @@ import (
 	"okienko/office/signage"
 )
 
+// When an editor moves an event, other items may still announce its old date. This file finds them. An
+// announcement is a whole item or one row of a programme, and an edition is a version of an item's
+// content: Live is on the screens, and Before.Live was there before the last change.
+
 // maxNamedDates is how many old dates the warning names.
 const maxNamedDates = 3
 

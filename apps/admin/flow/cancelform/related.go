@@ -2,14 +2,17 @@ package cancelform
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
-	"unicode"
 
 	"okienko/internal/text/phrase"
-	"okienko/internal/text/textmatch"
+	"okienko/office/plan"
 	"okienko/office/signage"
 )
+
+// An announcement is a whole item, such as a poster, or one row of a programme. When an editor cancels
+// one, the form also offers the others that may be of the same event. This file finds and ranks them.
 
 // relation says how likely an announcement is to be about a chosen event. Lower values are
 // likelier.
@@ -103,54 +106,40 @@ func (o Env) relationOf(a signage.Announcement, chosen []signage.Announcement, w
 	return isUnrelated
 }
 
-// hasTitleOf reports whether a contains the whole title of another announcement. A title that has
-// only stock words, such as "Zapraszamy", does not count.
-func hasTitleOf(a, other signage.Announcement) bool {
-	ownWords := slices.DeleteFunc(strings.Fields(title(other)), isStockWord)
-	return len(ownWords) > 0 && textmatch.MatchesPrefixes(wordsOf(a), title(other))
-}
-
-// sharedWords returns the highest number of title words that a has in common with any of the chosen
-// announcements.
-func sharedWords(a signage.Announcement, chosen []signage.Announcement) (most int) {
-	for _, other := range chosen {
-		most = max(most, wordsOfTitleIn(a, other), wordsOfTitleIn(other, a))
+// onSameDays returns the announcements on the days of the chosen ones, sorted by date. It looks
+// only at the unit (the institution, such as a library) of the first chosen one. A poster often has
+// its date only in its picture, so an undated announcement matches every day, and comes last.
+// Likewise, if the first chosen one is undated, all of the unit's announcements match.
+func (o Env) onSameDays(chosen []signage.Announcement) (all []signage.Announcement) {
+	if len(chosen) == 0 {
+		return nil
 	}
-	return most
-}
 
-// wordsOfTitleIn counts the words of one announcement's title that another has in its title or text.
-func wordsOfTitleIn(a, other signage.Announcement) (count int) {
-	text := wordsOf(other)
-	for word := range strings.FieldsSeq(title(a)) {
-		if !isStockWord(word) && hasWordOf(text, word) {
-			count++
+	sameDay := map[string]bool{}
+	for _, a := range chosen {
+		for _, other := range o.Signage.SameDay(a, o.Now, o.Zone) {
+			sameDay[Key(other)] = true
 		}
 	}
-	return count
-}
 
-// wordsOf returns an announcement's title, followed by its text unless it is a row of a programme.
-func wordsOf(a signage.Announcement) string {
-	if a.IsRow() {
-		return title(a)
+	for _, a := range o.ofUnit(chosen[0].Item.Unit) {
+		if sameDay[Key(a)] || isUndated(a) || isUndated(chosen[0]) {
+			all = append(all, a)
+		}
 	}
-	c := shownContent(a.Item)
-	return title(a) + "\n" + c.Text.Own(c.Main())
+
+	slices.SortStableFunc(all, func(a, b signage.Announcement) int {
+		return cmp.Compare(cmp.Or(startTime(a), math.MaxInt64), cmp.Or(startTime(b), math.MaxInt64))
+	})
+	return all
 }
 
-// stockWords appear in the titles of notices about anything, so sharing one of them means nothing.
-var stockWords = []string{
-	"ogłoszenie", "komunikat", "informacja", "uwaga", "plakat", "gmina", "gminy", "gminny", "oraz",
-	"notice", "poster", "with", "оголошення", "увага",
-}
-
-// invitationStems begin the words that any invitation may have. [hasWordOf] ignores endings, so every
-// form must be left out: "zaprasza" in a title would match "zapraszamy" in a text.
-var invitationStems = []string{"zaprasz", "zapros", "serdeczn", "invit", "запрош"}
-
-func isStockWord(word string) bool {
-	word = strings.ToLower(strings.TrimFunc(word, unicode.IsPunct))
-	beginsWord := func(stem string) bool { return strings.HasPrefix(word, stem) }
-	return slices.Contains(stockWords, word) || slices.ContainsFunc(invitationStems, beginsWord)
+// ofUnit returns all of a unit's announcements, the newest item first.
+func (o Env) ofUnit(u plan.UnitID) (all []signage.Announcement) {
+	for _, i := range slices.Backward(o.Signage.Items) {
+		if i.Unit == u {
+			all = append(all, o.announcements(i)...)
+		}
+	}
+	return all
 }

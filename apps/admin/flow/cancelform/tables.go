@@ -12,8 +12,12 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/screen"
+	"okienko/office/plan"
 	"okienko/office/signage"
 )
+
+// A cancelled event may also be listed in a table on the screens, such as a timetable of classes. This
+// file searches the tables' cells for the event's date or words, to remind the editor of them.
 
 // maxTables is how many tables are named at once. Each has a button.
 const maxTables = 3
@@ -65,12 +69,15 @@ func (o Env) tableMentions(i signage.Item, events []signage.Announcement) bool {
 	})
 }
 
+// cancelledWords are the words with which an editor marks a row as cancelled, in each language.
+var cancelledWords = plan.Names{PL: "odwołane", EN: "cancelled", UK: "скасовано"}
+
 // rowMentions reports whether a table's row seems to be about an event, and does not yet say that
 // it is cancelled. If both have dates, only the day counts. Otherwise they must share words. A row
 // without a date, such as a fee, needs more than one, unless the title is a single word.
 func (o Env) rowMentions(cells []string, lang string, a signage.Announcement) bool {
 	text := strings.Join(cells, "\n")
-	if hasWordOf(text, i18n.Localize(lang, phrase.T("calloff.status"))) {
+	if hasWordOf(text, cancelledWords.In(lang)) {
 		return false
 	}
 

@@ -3,16 +3,15 @@ package listtext
 import (
 	"regexp"
 	"slices"
-	"strings"
 
 	"okienko/internal/text/daynames"
 	"okienko/internal/text/timescan"
 	"okienko/office/calendar"
 )
 
-// This file finds the date in the line of an event. The difficulty is where the date ends, since
-// names contain numbers too: "16.04 20 lat chóru" is not at 20:00. If a date may have been read
-// only in part, the line is refused rather than given a wrong time.
+// This file finds the date in the line of an event. It may stand before the name or after it, behind
+// the number of a list's item, and apart from its time. dates_end.go finds where a date ends. A part is
+// a day or an hour that package timescan has found; see timephrases.go.
 
 const (
 	// andWord matches the word "and" between spaces, in each language.
@@ -37,62 +36,6 @@ var (
 	// text's end.
 	gap = regexp.MustCompile(separator.String() + `|\pZ+|[–—]|$`)
 )
-
-// cutDate splits text after the longest date with which it begins; a date may include hours or be a
-// range. If there is none, or the date would be misread, both results are empty.
-//
-// It tries each gap of the text from the left as the date's end. head is the text before that gap,
-// and date is the longest head that has been accepted so far.
-func cutDate(text string, today calendar.Date) (date, rest string) {
-	parts := partsOf(text)
-	if beginsWithListedDay(parts) {
-		return "", ""
-	}
-
-	for _, at := range gap.FindAllStringIndex(text, maxDateLength) {
-		head := text[:at[0]]
-		if len(head) > maxDateLength || len(digits.FindAllString(head, -1)) > maxDateNumbers {
-			break
-		}
-
-		// Once a date is found, a longer head may only have taken in the beginning of the name. So it is
-		// accepted only if the added words are set off, which means that they end at a separator and
-		// contain none, or if they clearly end a day or an hour (isFirmEnd). This is why "16.04 20 lat
-		// chóru" (20 years of the choir) is not at 20:00.
-		isSetOff := separator.MatchString(text[at[0]:at[1]]) && !separator.MatchString(head[len(date):])
-		endsInName := date != "" && !isSetOff && !isFirmEnd(text, parts, len(head))
-		if !hasDigit(head) || endsInName {
-			continue
-		}
-		if !isDate(head, today) {
-			continue
-		}
-
-		// isInPart is true if head ends within or at the end of a day or an hour that the scanner
-		// has found.
-		isInPart := slices.ContainsFunc(parts, func(p timescan.Part) bool { return p.From < len(head) && len(head) <= p.To })
-
-		// A date field would read the "i" (and) of "3-5 i 12 marca" as the Roman numeral of
-		// January.
-		endsInAnd := strings.HasSuffix(strings.ToLower(head), " i") && !isInPart
-		if endsInAnd && beginsWithDigit(text[at[1]:]) {
-			return "", ""
-		}
-		date = head
-		rest = text[at[1]:]
-	}
-
-	// The hours may be followed by words for "of the next day". If the hours cross midnight, they
-	// already say that, and the words are dropped.
-	if words, isNight := nextDayIn(text); date != "" && words.To > len(date) {
-		if !isNight { // the date, as it is read, would end a day early
-			return "", ""
-		}
-		rest = text[words.To:]
-		rest = strings.TrimSpace(strings.TrimPrefix(rest, firstSeparator.FindString(rest)))
-	}
-	return date, rest
-}
 
 var (
 	// numbering matches the number of a list's item, such as "1. " or "12;".

@@ -7,7 +7,7 @@ import (
 )
 
 // A pasted table of events often has headings, such as "Data; Godzina; Nazwa". This file recognises
-// them and gives each column its role. rows.go then reads the lines below by those roles.
+// them and gives each column its role. rows_read.go then reads the lines below by those roles.
 
 // role is what a column of events holds, by its heading.
 type role int

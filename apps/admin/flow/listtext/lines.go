@@ -9,10 +9,10 @@
 // # Files
 //
 //   - lines.go and separators.go split a text into lines and cells.
-//   - table.go reads tables, and pairs.go reads lines such as "Urodzenia: 84".
-//   - events.go has the [Programme], and timetable.go reads its lines in their order.
-//   - headings.go, rows.go, columns.go and stacked.go read events that are laid out as a table.
-//   - dates.go, days.go, weekdays.go, period.go and timephrases.go find the dates in a line.
+//   - table*.go read and write tables, and pairs.go and ranges.go read lines such as "Urodzenia: 84".
+//   - events*.go have the [Programme], and timetable*.go read its lines in their order.
+//   - headings.go, rows*.go, columns.go and stacked.go read events that are laid out as a table.
+//   - The other files find the dates, weekdays and times in a line.
 package listtext
 
 import (

@@ -91,3 +91,12 @@ func describesDay(parts []timescan.Part, i int) bool {
 	mayBeginName := parts[i].IsBare && parts[i].Lead.From == parts[i].From // "16.04 – 5-6 klasa"
 	return isClock(parts[i]) && !mayBeginName && !slices.ContainsFunc(parts[:i], isClock)
 }
+
+// isDate reports whether all of text is a period that readPeriod accepts.
+func isDate(text string, today calendar.Date) bool {
+	if len(text) > maxDateLength {
+		return false
+	}
+	_, ok := readPeriod(text, today)
+	return ok
+}

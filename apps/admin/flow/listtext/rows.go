@@ -1,22 +1,19 @@
 package listtext
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
-	"okienko/internal/text/calendartext"
 	"okienko/internal/text/daynames"
-	"okienko/internal/text/phrase"
-	"okienko/internal/text/plaintext"
-	"okienko/office/calendar"
 	"okienko/office/signage"
 )
 
-// This file reads the line of an event by the headings above it; see headings.go.
+// A pasted table of events has headings, such as "Data; Godzina; Nazwa" (date; time; name), which give
+// each column its role. This file sorts the cells of a line by those roles, and joins them again into
+// the texts of the event's period and place.
 
 // A row holds the cells of a line, sorted by the roles of their headings.
 type row struct {
@@ -131,104 +128,4 @@ func (r row) whenOn(day, time string) string {
 		return from + " - " + until
 	}
 	return from
-}
-
-// readRow reads a line by the headings above it. It also sets t.day to the row's date if that is a
-// single day, since the rows below may leave their date empty.
-//
-// fits is false for a line that is written in another way, such as a line typed below a pasted
-// list. The caller then ignores the other results, and reads the line without the headings. So
-// where a problem is returned below, the last result decides between reporting it and trying that
-// other way.
-func (t *timetable) readRow(l line) (events []signage.Event, problem phrase.Text, fits bool) {
-	h := t.headings
-	if h.nameColumn() < 0 {
-		return nil, problem, false
-	}
-
-	cells := h.cellsOf(eventSigns.Replace(l.text))
-	if len(cells) < 2 {
-		return nil, problem, false
-	}
-
-	for i, cell := range cells {
-		cells[i] = strings.TrimSpace(plaintext.WithoutEmoji(cell))
-	}
-	cells[0] = withoutBullet(cells[0])
-
-	r := h.rowOf(cells)
-	if h.isShifted(cells, r) {
-		return nil, problem, false
-	}
-	if r.date == "" && r.time != "" && !t.day.IsZero() { // a merged cell, or a day that stands alone above
-		r.date = calendartext.FormatDate(t.day)
-	}
-	if r.date == "" {
-		return nil, l.problem("lines.empty_date"), h.has(dateRole) && len(cells) >= len(h.roles)
-	}
-
-	date, weekdays := withoutWeekdays(r.date, t.Today)
-	days := eachDay(date)
-	if days == nil {
-		days = []string{date}
-	}
-	if !t.areDates(days) {
-		t.day = calendar.Date{}
-
-		// Without headings, a line's first words are taken for its name. That is right only if the name is
-		// the first column of words here too.
-		firstWords := slices.IndexFunc(h.roles, func(r role) bool { return r == nameRole || r == placeRole || r == otherRole })
-		needsHeadings := len(cells) >= len(h.roles) && firstWords != h.nameColumn()
-		return nil, l.cellProblem("lines.cell_date", r.date), needsHeadings
-	}
-
-	if r.name == "" {
-		// "8.01; Bal" below "Data; Godzina; Nazwa" has a name, and no cell for the time.
-		lacksTimeCell := len(cells) < len(h.roles) && h.has(timeRole) && r.time == "" && !slices.Contains(cells, "")
-		return nil, l.problem("lines.empty_name"), !lacksTimeCell
-	}
-
-	events, problem = t.rowEvents(l, r, days)
-	if len(events) > 0 && !t.fallOn(events, slices.Concat(weekdays, r.weekdays)) {
-		return nil, l.problem("lines.weekday"), true
-	}
-
-	t.day = calendar.Date{}
-	if day, ok := t.loneDay(date); ok {
-		t.day = day
-	}
-	return events, problem, true
-}
-
-func (p Programme) areDates(days []string) bool {
-	return !slices.ContainsFunc(days, func(day string) bool { return !isDate(day, p.Today) })
-}
-
-// rowEvents returns an event for each of a row's days and times.
-func (p Programme) rowEvents(l line, r row, days []string) (all []signage.Event, problem phrase.Text) {
-	const maxTimes = 12
-	for _, day := range days {
-		for _, time := range timeJoint.Split(r.time, maxTimes) {
-			when := r.whenOn(day, time)
-			if !isDate(when, p.Today) && r.time+r.endTime == "" {
-				return nil, l.cellProblem("lines.cell_date", r.lastDate)
-			}
-			if !isDate(when, p.Today) {
-				return nil, l.cellProblem("lines.cell_time", cmp.Or(r.time, r.endTime))
-			}
-
-			events, timeProblem := p.eventsAt(l, when, r.name, r.place())
-			if len(events) == 0 {
-				return nil, timeProblem
-			}
-
-			// "0:30" after "22:00" may be meant for the next day, which only the editor knows.
-			goesBack := len(all) > 0 && events[0].From < all[len(all)-1].From
-			if goesBack && len(days) == 1 && p.isNight(events[0]) {
-				return nil, l.problem("lines.night")
-			}
-			all = append(all, events...)
-		}
-	}
-	return all, problem
 }

@@ -4,9 +4,10 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"okienko/internal/text/phrase"
 )
+
+// The cells of a line are normally separated by semicolons, but people also use bars, runs of spaces and
+// dashes. This file splits lines at those, and rewrites them with semicolons for the rest of the package.
 
 // These patterns may separate cells in place of semicolons: "a | b", "a  b" and "a - b".
 var (
@@ -65,38 +66,50 @@ func tableWithSemicolons(lines []line) []line {
 	}
 
 	for _, separator := range []*regexp.Regexp{bars, spaces} {
-		width := len(cellsBy(separator, rows[0].text))
-
-		// differs reports whether a line shows that this separator does not divide the table: the
-		// line already has semicolons or quoted cells (isWritten), or has only one cell. Spaces may
-		// also merely align text, which shows in a different number of cells, or in a first cell
-		// that is a bullet, a number or a label with a colon (isMarked).
-		differs := func(l line) bool {
-			isWritten := strings.Contains(l.text, ";") || quotedCell.MatchString(l.text)
-			cells := cellsBy(separator, l.text)
-			isMarked := withoutBullet(cells[0]+" ") == "" || numbering.MatchString(cells[0]+" ") || strings.HasSuffix(cells[0], ":")
-			isOnlyAligned := separator == spaces && (isMarked || len(cells) != width)
-			return isWritten || len(cells) < 2 || isOnlyAligned
+		if dividesAll(separator, rows) {
+			for i, l := range rows {
+				rows[i].text = joinCells(cellsBy(separator, l.text))
+			}
+			return rows
 		}
-
-		if slices.ContainsFunc(rows, differs) {
-			continue
-		}
-
-		for i, l := range rows {
-			rows[i].text = joinCells(cellsBy(separator, l.text))
-		}
-		return rows
 	}
 	return lines
 }
 
-// isCommaSeparated reports whether the problem of a line of events arose because the line is
-// written as in a CSV file.
-func isCommaSeparated(text string, problem phrase.Text) bool {
-	if problem.Empty() || strings.Contains(text, ";") || !strings.Contains(text, ",") {
+// dividesAll reports whether a separator divides each of the rows into the cells of a table.
+func dividesAll(separator *regexp.Regexp, rows []line) bool {
+	width := len(cellsBy(separator, rows[0].text))
+	for _, l := range rows {
+		cells := cellsBy(separator, l.text)
+		hasOwnCells := strings.Contains(l.text, ";") || quotedCell.MatchString(l.text)
+		if hasOwnCells || len(cells) < 2 {
+			return false
+		}
+
+		// Spaces may also merely align the text of a list.
+		if separator == spaces && (len(cells) != width || isListMark(cells[0])) {
+			return false
+		}
+	}
+	return true
+}
+
+// isListMark reports whether a cell is a bullet, the number of an item, or a label with a colon.
+func isListMark(cell string) bool {
+	return withoutBullet(cell+" ") == "" || numbering.MatchString(cell+" ") || strings.HasSuffix(cell, ":")
+}
+
+// isCommaSeparatedHeadings reports whether a line is the headings of a CSV file, such as "Data,Nazwa".
+func isCommaSeparatedHeadings(text string) bool {
+	if strings.Contains(text, ";") || !strings.Contains(text, ",") {
 		return false
 	}
 	_, isHeadings := readHeadings(strings.ReplaceAll(text, ",", ";"))
-	return isHeadings || tightComma.MatchString(text) && problem.Key == "lines.no_date"
+	return isHeadings
 }
+
+var (
+	// lastSeparator and firstSeparator match a separator at the end and at the start of a text.
+	lastSeparator  = regexp.MustCompile(`(?:` + separator.String() + `)$`)
+	firstSeparator = regexp.MustCompile(`^(?:` + separator.String() + `)`)
+)

@@ -11,7 +11,7 @@ import (
 	"okienko/office/signage"
 )
 
-// This file converts between a grid and the text in which the editor types a table. The first line
+// This file reads the text in which the editor types a table. The first line
 // is normally the headings. A first line that looks like data is read as a row, unless its last
 // cell is in quotation marks.
 
@@ -33,58 +33,6 @@ func isFigure(cells []string) bool {
 }
 
 func isBlank(cells []string) bool { return strings.Join(cells, "") == "" }
-
-// WriteTable returns the text of a grid, with the headings in the first line. Headings that
-// [ReadTable] might take for a row are written with quotation marks. Empty headings are left out if
-// ReadTable will recognise the first row as data, and so add them again.
-func WriteTable(g signage.Grid) string {
-	var lines []string
-	firstRowLooksLikeHeadings := len(g.Rows) > 0 && !isFigure(g.Rows[0])
-	switch {
-	case isFigure(g.Header) || table.ClassifyFirstRow(g.Header, g.Rows) != table.Headings:
-		lines = append(lines, writeQuotedHeadings(g.Header))
-	case !isBlank(g.Header) || firstRowLooksLikeHeadings:
-		lines = append(lines, writeRow(g.Header))
-	}
-
-	for _, cells := range g.Rows {
-		lines = append(lines, writeRow(cells))
-	}
-
-	written, _ := linesOf(strings.Join(lines, "\n"), len(lines))
-	if hasCommaColumns(written) {
-		// ReadTable would refuse these lines as CSV, unless the first is in quotation marks.
-		lines[0] = writeCell(lines[0], true)
-	}
-	return strings.Join(lines, "\n")
-}
-
-// writeQuotedHeadings puts the last heading in quotation marks, which keep the line from being read
-// back as a row.
-func writeQuotedHeadings(cells []string) string {
-	last := len(cells) - 1
-	for cells[last] == "" {
-		last--
-	}
-
-	line := writeCell(cells[last], true) + strings.Repeat(";", len(cells)-1-last)
-	if last == 0 {
-		return line
-	}
-	return writeRow(cells[:last]) + "; " + line
-}
-
-// writeRow joins the cells of a row, and quotes any cell that [ReadTable] would otherwise change or
-// split.
-func writeRow(cells []string) string {
-	written := make([]string, len(cells))
-	for i, cell := range cells {
-		isMisreadAlone := len(cells) == 1 &&
-			(cell == "" || readPair(cell, true) != nil || bars.MatchString(cell) || spaces.MatchString(cell))
-		written[i] = writeCell(cell, strings.HasPrefix(cell, "•") || isMisreadAlone)
-	}
-	return strings.TrimSpace(strings.Join(written, "; "))
-}
 
 // ReadTable parses headings and rows. A comma never separates cells. If the text cannot be read, it
 // returns an empty grid and a message about the first problem.
@@ -112,27 +60,9 @@ func ReadTable(text string) (g signage.Grid, problem phrase.Text) {
 		return g, tooMany(signage.MaxRows)
 	}
 
-	width := 0               // the columns up to the last one that holds anything
-	limit := signage.MaxCell // for the headings; the cells of rows may be longer
-	for i, cells := range rows {
-		// Widen the table until this row has nothing to the right of it.
-		for !isBlank(cells[min(width, len(cells)):]) {
-			width++
-			if width > signage.MaxWideColumns {
-				return g, lines[i].problem("lines.many_columns", "Most", strconv.Itoa(signage.MaxWideColumns))
-			}
-		}
-
-		problem = lines[i].checkLength(limit, cells...)
-		switch {
-		case !problem.Empty():
-			return g, problem
-		case width > 1 && len(rows[0]) == 1:
-			return g, lines[0].problem("lines.no_headings")
-		case width > len(rows[0]):
-			return g, lines[i].problem("lines.wide")
-		}
-		limit = signage.MaxLongCell
+	width, problem := checkedWidth(rows, lines)
+	if !problem.Empty() {
+		return g, problem
 	}
 
 	for i, cells := range rows {
@@ -144,6 +74,37 @@ func ReadTable(text string) (g signage.Grid, problem phrase.Text) {
 		}
 	}
 	return g, problem
+}
+
+// checkedWidth returns the number of columns up to the last one that holds anything, or the first
+// problem with the size of the rows. rows[0] is the headings, and lines[i] is the source of rows[i].
+func checkedWidth(rows [][]string, lines []line) (width int, problem phrase.Text) {
+	for i, cells := range rows {
+		for column, cell := range cells {
+			if cell != "" {
+				width = max(width, column+1)
+			}
+		}
+		if width > signage.MaxWideColumns {
+			return 0, lines[i].problem("lines.many_columns", "Most", strconv.Itoa(signage.MaxWideColumns))
+		}
+
+		limit := signage.MaxLongCell
+		if i == 0 {
+			limit = signage.MaxCell
+		}
+		if tooLong := lines[i].checkLength(limit, cells...); !tooLong.Empty() {
+			return 0, tooLong
+		}
+
+		if width > 1 && len(rows[0]) == 1 {
+			return 0, lines[0].problem("lines.no_headings")
+		}
+		if width > len(rows[0]) {
+			return 0, lines[i].problem("lines.wide")
+		}
+	}
+	return width, phrase.Text{}
 }
 
 // firstRowOf reports whether the first of rows is headings or data. first is that row's line.
@@ -222,50 +183,4 @@ func readRows(lines []line) (rows [][]string) {
 		rows = append(rows, cells)
 	}
 	return rows
-}
-
-// RowOrigins matches the rows of an edited table with the rows before the edit. For each row of
-// after, it returns an index in before, or -1 for a new row. A row matches an identical row, or
-// else the only row with its name or its values, or else the row that was between the same
-// neighbours.
-func RowOrigins(before, after [][]string) []int {
-	origins := slices.Repeat([]int{-1}, len(after))
-
-	// origin also accepts the positions above the first row and below the last, which count as
-	// neighbours.
-	origin := func(i int) int {
-		switch {
-		case i < 0:
-			return -1
-		case i == len(after):
-			return len(before)
-		case origins[i] < 0:
-			return -2 // not matched yet; no neighbour has this index
-		}
-		return origins[i]
-	}
-
-	sameRow := func(old, i int) bool { return slices.Equal(before[old], after[i]) }
-	sameName := func(old, i int) bool { return before[old][0] == after[i][0] }
-	sameValues := func(old, i int) bool { return !isBlank(after[i][1:]) && slices.Equal(before[old][1:], after[i][1:]) }
-	severalSameValues := func(old, i int) bool { return len(after[i]) > 2 && sameValues(old, i) }
-	sameNeighbours := func(old, i int) bool { return origin(i-1) == old-1 && origin(i+1) == old+1 }
-
-	// The surest sign is tried first, and each earlier row is given away once.
-	signs := []func(old, i int) bool{sameRow, severalSameValues, sameName, sameValues, sameNeighbours}
-	for pass, matches := range signs {
-		for i := range after {
-			var found []int
-			for old := range before {
-				if origins[i] < 0 && !slices.Contains(origins, old) && matches(old, i) {
-					found = append(found, old)
-				}
-			}
-			areIdentical := len(found) > 1 && pass == 0 // by sameRow, so any of them will do
-			if len(found) == 1 || areIdentical {
-				origins[i] = found[0]
-			}
-		}
-	}
-	return origins
 }

@@ -13,22 +13,42 @@ import (
 	"okienko/office/signage"
 )
 
+// This file draws the [Form] of a source, a web address from which screens get data. The form has two
+// layouts. For weather, air and warnings the user chooses a town, and a known provider supplies the
+// address. For anything else the user types the address.
+
 // Build adds the form's controls, which write into f, and returns the ID of the control that should
 // get the focus.
 func (f *Form) Build(b *builder.Builder, env Env) (focus string) {
-	stored := slices.IndexFunc(env.Sources, func(s signage.Source) bool { return s.ID == f.ID })
-	isNew := stored < 0
-	if f.provider == noProvider {
-		f.addressFields(b, phrase.T("feeds.address_how."+string(f.Format)))
-		if !isNew {
-			f.encodingField(b, env.Plan.Language)
-		}
-		if f.Format == signage.Spreadsheet && !isNew {
-			f.tableFields(b, env.Sources[stored], env.Items)
-		}
-		return addressID
+	var stored *signage.Source // nil for a new source
+	if i := slices.IndexFunc(env.Sources, func(s signage.Source) bool { return s.ID == f.ID }); i >= 0 {
+		stored = &env.Sources[i]
 	}
 
+	if f.provider == noProvider {
+		f.buildForAddress(b, env, stored)
+		return addressID
+	}
+	f.buildForTown(b, env, stored == nil)
+	return townID
+}
+
+// buildForAddress adds the controls of a source whose address the user types. Only a stored source has
+// been fetched, so only that has anything to correct.
+func (f *Form) buildForAddress(b *builder.Builder, env Env, stored *signage.Source) {
+	f.addressFields(b, phrase.T("feeds.address_how."+string(f.Format)))
+	if stored == nil {
+		return
+	}
+	f.encodingField(b, env.Plan.Language)
+	if f.Format == signage.Spreadsheet {
+		f.tableFields(b, *stored, env.Items)
+	}
+}
+
+// buildForTown adds the controls of a source from a known provider. The fields that override what follows
+// from the town are in a fold.
+func (f *Form) buildForTown(b *builder.Builder, env Env, isNew bool) {
 	f.townFields(b)
 	if isNew {
 		f.providerChoice(b)
@@ -42,14 +62,14 @@ func (f *Form) Build(b *builder.Builder, env Env) (focus string) {
 	}
 
 	b.Checkbox("more", "feeds.more", f.isUnfolded, builder.Setter(&f.isUnfolded)).Kind = page.Fold
-	if f.isUnfolded {
-		f.areaFields(b)
-		f.addressFields(b, phrase.Text{})
+	if !f.isUnfolded {
+		return
 	}
-	if f.isUnfolded && !isNew {
+	f.areaFields(b)
+	f.addressFields(b, phrase.Text{})
+	if !isNew {
 		f.encodingField(b, env.Plan.Language)
 	}
-	return townID
 }
 
 // field adds a text field, which shows its default value while nothing is typed.

@@ -15,6 +15,10 @@ import (
 	"okienko/office/signage"
 )
 
+// This file reads the typed fields of a [Form] into a source, and validates it. A provider is a known
+// service, such as one for weather, whose address follows from a town. A source's area is the place that
+// its data is about: a code, coordinates, or both.
+
 var (
 	// areaCodePattern matches a code of TERYT, Poland's register of territorial units, such as "14",
 	// "1418" or "1418032". It also matches the code of a river basin, which has an underscore.

@@ -27,35 +27,23 @@ func AskAboutChart(b *builder.Builder, g signage.Grid, q meaning.Question, actio
 		return
 	}
 
-	var buttons []screen.Item
-	addButton := func(id string, yes bool) {
-		if actions.Set == nil {
-			return
-		}
-
-		buttons = append(buttons, b.Button("table_"+id, phrase.T("table.answer."+string(q.Doubt)+"_"+id), func() {
-			// Only what an answer can settle is taken over. The editor's other corrections stay.
-			r := actions.Reading
-			answered := meaning.Answer(g, q, yes)
-			r.Totals = answered.Totals
-			r.Parts = answered.Parts
-			r.Periods = answered.Periods
-			if q.Doubt == meaning.IsFraction {
-				r.Decimal = answered.Decimal
-			}
-			actions.Set(r)
-		}))
+	answerButton := func(id string, yes bool) screen.Item {
+		label := phrase.T("table.answer." + string(q.Doubt) + "_" + id)
+		return b.Button("table_"+id, label, func() { actions.Set(withAnswer(actions.Reading, g, q, yes)) })
 	}
 
-	addButton("yes", true)
+	var buttons []screen.Item
+	if actions.Set != nil {
+		buttons = append(buttons, answerButton("yes", true))
+	}
+	if actions.Set != nil && !q.IsAboutShape() {
+		buttons = append(buttons, answerButton("no", false))
+	}
 
 	// If the doubt is whether a line or shares suit the data, "no" stores nothing and switches to bars.
-	if !q.IsAboutShape() {
-		addButton("no", false)
-	} else if actions.Bars != nil {
+	if actions.Bars != nil && q.IsAboutShape() {
 		buttons = append(buttons, b.Button("table_no", phrase.T("table.answer.periods_no"), actions.Bars))
 	}
-
 	b.Warning(NoteText(q.Note()), buttons...)
 
 	// One answer covers all the named rows. If only some of them are sums, the editor has to tick
@@ -65,6 +53,19 @@ func AskAboutChart(b *builder.Builder, g signage.Grid, q meaning.Question, actio
 	} else {
 		b.SmallPrint(phrase.T("table.form.plain_until_answered"))
 	}
+}
+
+// withAnswer returns the editor's corrections r with an answer added. Only what an answer can settle
+// changes, and the other corrections stay.
+func withAnswer(r signage.Reading, g signage.Grid, q meaning.Question, yes bool) signage.Reading {
+	answered := meaning.Answer(g, q, yes)
+	r.Totals = answered.Totals
+	r.Parts = answered.Parts
+	r.Periods = answered.Periods
+	if q.Doubt == meaning.IsFraction {
+		r.Decimal = answered.Decimal
+	}
+	return r
 }
 
 // FirstOpenQuestion returns the first open question among the published charts of a source, or the

@@ -3,10 +3,7 @@ package tableform
 import (
 	"cmp"
 	"reflect"
-	"slices"
-	"strconv"
 
-	"okienko/internal/sheets/table"
 	"okienko/internal/sheets/table/meaning"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
@@ -59,47 +56,4 @@ func Corrected(last signage.Grid, r signage.Reading) signage.Grid {
 	next.Reading.Decimal = cmp.Or(r.Decimal, last.Reading.Decimal)
 	next, _ = meaning.Reanalyse(last, next)
 	return next
-}
-
-// addColumnList lets the editor tick as many columns as a screen shows, and stores their names in
-// o.Columns. It is used when the sheet has more columns than a screen shows.
-func addColumnList(b *builder.Builder, last signage.Grid, o *signage.Origin) {
-	const maxColumns = signage.MaxWideColumns
-	all := last.Outline.Headings
-	header := meaning.Distinct(last.Header)
-
-	isShown := func(name string) bool {
-		if len(o.Columns) > 0 {
-			return table.ColumnIndex(o.Columns, name) >= 0
-		}
-		// Nothing is chosen yet. All columns are shown if they fit, and otherwise those that the
-		// last table had.
-		return len(all) <= maxColumns || slices.ContainsFunc(header, func(heading string) bool {
-			return heading == name || meaning.WithoutUnit(heading) == name
-		})
-	}
-
-	toggle := func(name string) {
-		// The clicked column is dropped if it was shown, and kept if it was not. The others stay as they are.
-		next := slices.DeleteFunc(slices.Clone(all), func(other string) bool {
-			if other == name {
-				return isShown(other)
-			}
-			return !isShown(other)
-		})
-		if 0 < len(next) && len(next) <= maxColumns {
-			o.Columns = next
-		}
-	}
-
-	options := builder.Map(all, func(name string) builder.Option {
-		return builder.Option{ID: "=" + name, Label: phrase.Literal(name), On: isShown(name), Choose: func() { toggle(name) }}
-	})
-	addShownColumns(b, options)
-}
-
-// addShownColumns adds the list of shown columns, with a hint that names their limit.
-func addShownColumns(b *builder.Builder, options []builder.Option) {
-	list := addMultiSelect(b, "table_columns", "editor.field.shown_columns", options)
-	list.Hint = phrase.T("table.form.most_columns", "Most", strconv.Itoa(signage.MaxWideColumns))
 }
