@@ -83,8 +83,8 @@ func (m *manager) order(ctx context.Context, o computers.Order) {
 	}
 
 	data, why := m.sendOrder(ctx, o)
-	result := computers.Ordered{Machine: o.Machine, Action: o.Action, Reason: why}
-	if why == "refusal.failed" && o.Action == remote.Screenshot {
+	result := computers.Ordered{Machine: o.Machine, Action: o.Action, Reason: why, IsRefused: why == "refusal.failed"}
+	if result.IsRefused && o.Action == remote.Screenshot {
 		result.Reason = "admin.line_no_picture"
 	}
 	if why == "" && o.Action == remote.Screenshot {

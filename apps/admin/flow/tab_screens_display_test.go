@@ -101,7 +101,7 @@ func TestADisplaysDeskIsAskedAndItsRefusalTold(t *testing.T) {
 	g.picks("desk", "=1")
 	g.does(nextID)
 	for why, want := range map[string]string{"": "Settings saved.", "refusal.failed": "The screen refused", "refusal.not_running": "did not answer"} {
-		g.tell(computers.Ordered{Machine: "gate", Action: remote.SetUpDisplay, Reason: why})
+		g.tell(computers.Ordered{Machine: "gate", Action: remote.SetUpDisplay, Reason: why, IsRefused: why == "refusal.failed"})
 		g.reads(want)
 	}
 }

@@ -9,9 +9,7 @@ import (
 
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
-	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
 	"okienko/internal/ui/diary"
 	"okienko/internal/ui/diary/card"
 	"okienko/internal/ui/diary/session"
@@ -22,7 +20,7 @@ import (
 )
 
 // The diary itself is package ui/diary, which the desk uses too. This file gives it the office's
-// state, places it on the page, and binds Management's keys to it.
+// state, and places it on the page. diary_keys.go binds Management's keys to it.
 
 // diaryShare is the diary's part of the width beside a card.
 const diaryShare = 0.6
@@ -165,96 +163,4 @@ func (pb *pageBuilder) addUnreachableNote(s session.Session) {
 	pb.UseColumn(&pb.Page.Top)
 	open := pb.Button("untold", phrase.T("agenda.open"), func() { pb.addIntents(pb.diary.Open(s, untold[0].ID)) })
 	pb.Warning(phrase.Plural("displaced.untold", len(untold)), open)
-}
-
-// addDiaryKeys binds the diary's keyboard shortcuts. The keys for moving and cancelling begin the
-// action, and confirm it when pressed again.
-func (pb *pageBuilder) addDiaryKeys(s session.Session, isCancelling bool) {
-	bind := func(id, label, key string, do func()) {
-		pb.Page.Keys = append(pb.Page.Keys, builder.WithKey(pb.Button(id, phrase.T(label), do), key))
-	}
-
-	if pb.inSearch && pb.diary.Card.HasChanges() { // Enter is meant for the search, and must not save the card
-		for i, it := range pb.Page.Buttons {
-			if it.Value == page.ForwardKey {
-				pb.Page.Buttons[i].Value, pb.Page.Buttons[i].Primary = "", false
-			}
-		}
-		bind("enter", "page.filter", page.ForwardKey, func() {
-			pb.inSearch = true // onInput has just cleared this, but the user is still in the field
-			pb.addIntents(pb.diary.Search(s, pb.diary.SearchText()))
-		})
-	}
-
-	if _, isBound := pb.Page.ButtonForKey(page.ForwardKey); !isBound {
-		bind("enter", "agenda.open", page.ForwardKey, func() { pb.addIntents(pb.diary.Enter(s)) })
-	}
-
-	bind("find", "page.filter", "Ctrl+F", func() {
-		pb.findCount++
-		pb.addIntents(pb.diary.Search(s, pb.diary.SearchText()))
-	})
-
-	bind("contacts", "appointments.do_contact", contactKey, func() {
-		if pb.diary.ShowsCalls() && !pb.diary.HasSidePanel() {
-			pb.addIntents(pb.diary.ShowCalls(s))
-		} else {
-			pb.pressOnCard(s, card.ShowContact)
-		}
-	})
-
-	bind("move", "displaced.do_move", moveKey, func() { pb.onMoveKey(s) })
-
-	bind("cancel", "displaced.do_cancel", cancelKey, func() {
-		if isCancelling {
-			pb.pressOnCard(s, card.Enter)
-		} else {
-			pb.pressOnCard(s, card.Cancel)
-		}
-	})
-}
-
-// onMoveKey handles the key for moving an appointment. The first press opens the offer of other
-// times on the appointment's card, and a later press confirms the time that has been chosen.
-//
-// pb.inputs counts all inputs, and pb.moveInputNo is its value when the move began. If they differ
-// by one, nothing has happened between the two presses.
-func (pb *pageBuilder) onMoveKey(s session.Session) {
-	_, isMoving := pb.diary.Card.Allows(s, card.DayAfter) // that key works only while the card offers times
-	b, _ := pb.diary.Selected(s)
-	isOnCallList := pb.diary.ShowsCalls() && !pb.diary.HasSidePanel()
-	switch {
-	case isOnCallList && b.Trouble != "" && !s.IsDisplaced(s.WithPlannedDesk(b)):
-		// This appointment keeps its time, so there is nothing to move. The key ticks it off the list of people to call.
-		pb.addIntents(pb.diary.Update(s, page.Pressed{ID: diary.TickID}))
-	case isMoving && pb.inputs == pb.moveInputNo+1:
-		// The key was pressed twice in a row, so no time has been chosen. This press is ignored, and so is a third.
-		pb.moveInputNo++
-	case isMoving && !pb.diary.Card.IsNew():
-		pb.pressOnCard(s, card.Enter)
-	default:
-		pb.beginMove(s)
-	}
-}
-
-// beginMove offers times from the appointment's own day. Whoever has booked for next week can seldom come today.
-func (pb *pageBuilder) beginMove(s session.Session) {
-	pb.pressOnCard(s, card.Move)
-	pb.moveInputNo = pb.inputs
-	if _, ok := pb.diary.Card.Allows(s, card.Move); ok {
-		b, _ := s.Bookings.Booking(pb.diary.Card.Booking())
-		pb.addIntents(pb.diary.Update(s, page.Typed{ID: card.WhenID, Text: calendartext.FormatDate(s.Bookings.Zone.Date(b.At))}))
-	}
-}
-
-// pressOnCard presses a key on the open card. If no card is open, it first opens the card of the
-// selected appointment.
-func (pb *pageBuilder) pressOnCard(s session.Session, k card.Key) {
-	if pb.diary.Card.ShowsCode() { // the card still shows what to tell the resident, so that is closed first
-		pb.diary.Escape(s)
-	}
-	if b, isSelected := pb.diary.Selected(s); isSelected && !pb.diary.HasSidePanel() {
-		pb.addIntents(pb.diary.Open(s, b.ID))
-	}
-	pb.addIntents(pb.diary.Update(s, k))
 }

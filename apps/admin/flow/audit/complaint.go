@@ -5,19 +5,19 @@ import (
 	"strconv"
 	"strings"
 
-	"okienko/apps/admin/flow/saving"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
-	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 	"okienko/office/account"
 	"okienko/office/audittrail"
 	"okienko/office/calendar"
 	"okienko/office/queue"
 )
+
+// A resident says "I was skipped", and the manager looks the ticket up by its day and number. A member (one
+// of the office's always-on computers) answers with the ticket's account: what happened to it. This file
+// asks that question, and records the viewing in the audit trail. complaint_page.go draws the answer.
 
 // Explain asks a member for the account of a ticket: what happened to it, and which tickets were
 // called before it.
@@ -51,6 +51,41 @@ type complaint struct {
 	lang   string            // of the printed account
 }
 
+// complaintPhase says what the tab has to show.
+type complaintPhase int
+
+const (
+	nothingAsked    complaintPhase = iota
+	answerAwaited                  // a member has been asked
+	dayUnreadable                  // the member could not read that day's records
+	dayListed                      // no number was typed, so the answer lists the day's tickets
+	ticketUnknown                  // the day has no such ticket
+	ticketMayBeLost                // likewise, but some of the day's records were lost
+	ticketFound
+)
+
+func (c *complaint) phase() complaintPhase {
+	if c.awaitedTag != "" {
+		return answerAwaited
+	}
+	if c.answer == nil {
+		return nothingAsked
+	}
+	if c.answer.Missing {
+		return dayUnreadable
+	}
+	if c.answer.List != nil {
+		return dayListed
+	}
+	if c.answer.Account != nil {
+		return ticketFound
+	}
+	if len(c.answer.Gaps) > 0 {
+		return ticketMayBeLost
+	}
+	return ticketUnknown
+}
+
 // forget drops the question and its answer, but keeps the tab and the typed number.
 func (c *complaint) forget() { *c = complaint{isShown: c.isShown, ticket: c.ticket} }
 
@@ -61,8 +96,6 @@ func (c *complaint) show(a access) {
 		c.lang = c.answer.Account.Lang
 	}
 }
-
-const ticketID = "ticket"
 
 // Hits returns what the window's search finds here.
 func Hits(lang string) []section.Hit {
@@ -81,21 +114,6 @@ func IsTicketHit(item string) bool {
 	return strings.HasPrefix(item, section.ComplaintItem) && item != section.ComplaintItem
 }
 
-// onOpen opens the tab that an item names, or else stays on the current tab, and loads that tab's
-// results.
-func (m *Model) onOpen(item string, w section.Env) {
-	number, isComplaint := strings.CutPrefix(item, section.ComplaintItem)
-	switch {
-	case isComplaint:
-		m.hasTypedDays = false // the ticket is looked for today
-		m.explainHolder(number, w.Now, w)
-	case m.complaint.isShown:
-		m.explain(0, w)
-	default:
-		m.search(w)
-	}
-}
-
 // explainHolder opens the tab for the ticket that had a number at a moment. A short series repeats
 // its numbers, and onExplained picks the right ticket once it knows them all.
 func (m *Model) explainHolder(number string, at queue.Moment, w section.Env) {
@@ -103,39 +121,6 @@ func (m *Model) explainHolder(number string, at queue.Moment, w section.Env) {
 	m.complaint.ticket = number
 	m.explain(0, w)
 	m.complaint.issuedBy = at
-}
-
-func (pb *pageBuilder) tabs(w section.Env) {
-	for i, label := range []string{"skipped.tab_changes", "skipped.tab"} {
-		isComplaint := label == "skipped.tab"
-		tab := pb.Button("tab"+strconv.Itoa(i), phrase.T(label), func() {
-			// A ticket's number that was typed into the search is carried over to the complaint.
-			if number := pb.typedTicket(); number != "" && !pb.complaint.isShown {
-				pb.complaint.ticket = number
-			}
-			pb.complaint.isShown = isComplaint
-			pb.onOpen("", w)
-		})
-		tab.On = pb.complaint.isShown == isComplaint
-		pb.Page.Tabs = append(pb.Page.Tabs, tab)
-	}
-}
-
-// complaintLink adds a button that leads from an entry about a ticket to the answer to a complaint
-// about that ticket. It adds nothing for any other entry.
-func (pb *pageBuilder) complaintLink(e queue.Traced, w section.Env) {
-	number, isAboutTicket := strings.CutPrefix(e.About, "ticket/")
-	if !isAboutTicket {
-		return
-	}
-
-	answer := pb.Button("complaint", phrase.T("skipped.do_answer"), func() {
-		day := calendartext.FormatDate(calendar.DateOf(e.At.Time(), pb.zone))
-		pb.days = [2]string{day, day}
-		pb.hasTypedDays = true
-		pb.explainHolder(number, e.At, w)
-	})
-	pb.Add(page.Block{Kind: page.Actions, Items: []screen.Item{answer}})
 }
 
 // typedQuery returns the query that the form describes. Without a ticket number, it asks for
@@ -156,10 +141,11 @@ func (m *Model) explainIfChanged(w section.Env) {
 
 // explain asks a member about the typed ticket. nth chooses among the day's tickets with that number, from 0.
 func (m *Model) explain(nth int, w section.Env) {
-	mayBegin := m.cancelSearch()
-	if !mayBegin {
+	if m.isExporting() {
+		m.nav.Warn(phrase.T("sending.busy"))
 		return
 	}
+	m.cancelSearch()
 
 	state := &m.complaint
 	state.forget()
@@ -209,117 +195,4 @@ func (m *Model) onExplained(e Explained, w section.Env) {
 	}
 	viewed := results{filter: filter, found: SearchResult{Total: count}}
 	m.record(access{results: viewed, explained: &e})
-}
-
-func (pb *pageBuilder) complaintPage(w section.Env) {
-	pb.Page.Name = "skipped"
-	pb.Page.Help = "skipped"
-	pb.Page.Focus = ticketID
-	pb.Page.LeftShare = 0 // drops the column widths that buildPage has set for the other tab
-
-	button, why := w.Forbids.Allow(pb.Button("next", phrase.T("trace.do_search"), func() { pb.explain(0, w) }), audittrail.RecordAuditView{})
-	pb.UseColumn(&pb.Page.Top)
-	pb.Warning(why)
-
-	day := pb.Field(fromID, phrase.T("skipped.field_day"), pb.typedDays()[0], func(text string) {
-		pb.days = [2]string{text, text}
-		pb.hasTypedDays = true
-		pb.invalidField = ""
-	})
-	day.HalfWidth = true
-	day.Form = true
-	day.Today = pb.today().String()
-	if pb.invalidField == fromID {
-		day.Error = phrase.T("trace.fault_date")
-	}
-	pb.Field(ticketID, phrase.T("trace.field_ticket"), pb.complaint.ticket, builder.Setter(&pb.complaint.ticket)).HalfWidth = true
-
-	switch answer := pb.complaint.answer; {
-	case pb.complaint.awaitedTag != "":
-		pb.Page.Subtitle = phrase.T("trace.searching")
-	case answer == nil:
-		pb.SmallPrint(phrase.T("skipped.how"))
-	case answer.Missing:
-		pb.Warning(phrase.T("skipped.missing"))
-	case answer.List != nil:
-		pb.dayTickets(*answer.List, w)
-	case answer.Account == nil && len(answer.Gaps) > 0:
-		pb.Heading(phrase.T("skipped.lost", "Number", pb.complaint.query.Number))
-		for _, gap := range answer.Gaps {
-			from, to := gapTimes(gap, pb.zone)
-			pb.Body(phrase.T("skipped.lost_span", "From", from, "To", to))
-		}
-	case answer.Account == nil:
-		pb.Add(page.Block{Kind: page.Body, Text: phrase.T("skipped.none", "Number", pb.complaint.query.Number)})
-	default:
-		pb.choices(answer.Issued, w)
-		pb.account(*answer.Account)
-		pb.printButtons(*answer.Account, w)
-	}
-
-	button.Primary = !button.Off
-	pb.HeaderButton(button, page.ForwardKey)
-}
-
-// choices adds the choice among the tickets that share a number, and the choice of the language for
-// printing.
-func (pb *pageBuilder) choices(issued []queue.Moment, w section.Env) {
-	c := &pb.complaint
-	if len(issued) > 1 {
-		var all []int
-		for i := range issued {
-			all = append(all, i)
-		}
-		name := func(i int) phrase.Text { return phrase.Literal(pb.longMoment(issued[i])) }
-		pb.Select("nth", "skipped.field_nth", builder.OneOf(c.query.Nth, func(i int) { pb.explain(i, w) }, name, all...)).HalfWidth = true
-	}
-
-	name := func(code string) phrase.Text { return phrase.Literal(i18n.LanguagesStartingWith(code)[0].Name) }
-	pb.Select("paper_lang", "skipped.field_lang", builder.OneOf(pb.paperLang(), builder.Setter(&c.lang), name, i18n.Codes()...)).HalfWidth = true
-}
-
-// paperLang returns the language of the printed account: the ticket's or the chosen one, or else
-// the window's.
-func (m Model) paperLang() string {
-	if slices.Contains(i18n.Codes(), m.complaint.lang) {
-		return m.complaint.lang
-	}
-	return m.lang
-}
-
-// account shows the statement that would be printed, in the window's language.
-func (pb *pageBuilder) account(a account.Account) {
-	statement := pb.statementWriter(a, pb.lang).statement()
-	pb.Heading(statement.Lead)
-	pb.Add(page.Block{Kind: page.Body, Text: statement.Body})
-	for i, part := range statement.Parts {
-		pb.UseColumn(&pb.Page.Left)
-		if i == len(statement.Parts)-1 { // the last part lists the ticket's steps
-			pb.UseRightColumn()
-		}
-		pb.Heading(part.Title)
-		pb.LabelValues(builder.Map(part.Rows, func(r [2]phrase.Text) page.Row { return page.Row{Text: r[0], End: r[1]} })...)
-	}
-	pb.SmallPrint(statement.Note)
-}
-
-func (pb *pageBuilder) printButtons(a account.Account, w section.Env) {
-	lang := pb.paperLang()
-	name := pb.localize(phrase.T("skipped.file_name")) + "-" + a.Number + "-" + pb.complaint.query.Date
-	document := func() screen.Document { return pb.statementWriter(a, lang).document() }
-
-	// Printing or saving is first recorded in the audit trail, and happens only after that.
-	export := func(i Intent) {
-		pb.record(access{results: results{filter: pb.complaint.filter, found: SearchResult{Total: 1}}, export: i})
-	}
-
-	pb.HeaderButton(pb.Button("print", phrase.T("skipped.do_print"), func() {
-		export(saving.Print{ID: saveID, Name: name, Document: document(), Lang: lang})
-	}), "Ctrl+P")
-	pb.HeaderButton(pb.Button(saveID, phrase.T("skipped.do_save"), func() {
-		pb.intents = append(pb.intents, saving.ChoosePath(saveID, phrase.T("skipped.title", "Number", a.Number), w.Folder, name, saving.PDF))
-	}), "F2")
-	pb.On(saveID, func(f page.FileChosen) {
-		export(saving.Save{ID: saveID, Path: f.Path, Format: saving.PDF, Document: document(), Lang: lang})
-	})
 }

@@ -224,10 +224,10 @@ func (t statementWriter) endSentence() phrase.Text {
 		return phrase.T("skipped.end.open")
 	}
 
-	// Only the steps that end a ticket have such a text in the catalogue.
 	for _, s := range slices.Backward(t.Steps) {
-		if key := "skipped.end." + string(s.What); i18n.Has(key) {
-			return phrase.T(key, "Time", t.clock(s.At))
+		switch s.What {
+		case account.Served, account.Ended, account.Missed, account.Cancelled, account.GivenUp, account.Closed:
+			return phrase.T("skipped.end."+string(s.What), "Time", t.clock(s.At))
 		}
 	}
 	return phrase.Text{}

@@ -8,8 +8,8 @@
 //
 // # Files
 //
-//   - model.go holds the state and runs a search.
-//   - history_*.go group the entries into rows, and show and export them.
+//   - model.go holds the state.
+//   - history_*.go search for entries, group them into rows, and show and export them.
 //   - text_*.go turn entries and their values into readable text, with a file for each kind of
 //     value.
 //   - complaint*.go explain what happened to one ticket, for a resident who says that it was

@@ -2,6 +2,7 @@ package audit
 
 import (
 	"slices"
+	"strings"
 
 	"okienko/apps/admin/flow/saving"
 	"okienko/apps/admin/flow/section"
@@ -9,10 +10,15 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/audittrail"
 	"okienko/office/calendar"
 	"okienko/office/plan"
+	"okienko/office/queue"
 )
+
+// This file draws the history of changes: the search form, a table with a row for each act (all that one
+// command has changed), and the selected act in full. history_search.go fetches the entries.
 
 // The controls whose IDs are needed in several places.
 const (
@@ -211,4 +217,32 @@ func (pb *pageBuilder) details(a act) {
 		pb.LabelValue("trace.head_from", phrase.Literal(c.from))
 		pb.LabelValue("trace.head_to", phrase.Literal(c.to))
 	}
+}
+
+// tabs adds the tabs of the history and of the complaint.
+func (pb *pageBuilder) tabs(w section.Env) {
+	add := func(id, label string, isComplaint bool) {
+		tab := pb.Button(id, phrase.T(label), func() { pb.showTab(isComplaint, w) })
+		tab.On = pb.complaint.isShown == isComplaint
+		pb.Page.Tabs = append(pb.Page.Tabs, tab)
+	}
+	add("tab0", "skipped.tab_changes", false)
+	add("tab1", "skipped.tab", true)
+}
+
+// complaintLink adds a button that leads from an entry about a ticket to the answer to a complaint
+// about that ticket. It adds nothing for any other entry.
+func (pb *pageBuilder) complaintLink(e queue.Traced, w section.Env) {
+	number, isAboutTicket := strings.CutPrefix(e.About, "ticket/")
+	if !isAboutTicket {
+		return
+	}
+
+	answer := pb.Button("complaint", phrase.T("skipped.do_answer"), func() {
+		day := calendartext.FormatDate(calendar.DateOf(e.At.Time(), pb.zone))
+		pb.days = [2]string{day, day}
+		pb.hasTypedDays = true
+		pb.explainHolder(number, e.At, w)
+	})
+	pb.Add(page.Block{Kind: page.Actions, Items: []screen.Item{answer}})
 }

@@ -13,6 +13,9 @@ import (
 	"okienko/office/queue"
 )
 
+// The audit trail has an entry for each changed value, so one command may leave dozens. This file gathers
+// them into acts, one for each command, and puts each act into words once, when the results arrive.
+
 // act is a row of the history: everything that one command has changed.
 type act struct {
 	first   queue.Traced // the main entry, which gives the action, time, author and location

@@ -2,15 +2,13 @@ package audit
 
 import (
 	"slices"
-	"strconv"
+	"strings"
 	"time"
 
 	"okienko/apps/admin/flow/nav"
 	"okienko/apps/admin/flow/saving"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
-	"okienko/internal/text/calendartext"
-	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
@@ -29,28 +27,10 @@ type Msg = any
 // Intent is a side effect that Update requests: feed.Send, Search, Explain, or one for saving or printing a file.
 type Intent = any
 
-// Search asks a member for entries.
-type Search struct {
-	Tag   string
-	Query audittrail.Query
-}
-
-// SearchResult holds the results of a Search, or the reason it failed.
-type SearchResult struct {
-	Tag         string
-	Entries     []queue.Traced     // newest first
-	Total       int                // total, including omitted entries
-	MissingDays int                // days that could not be searched
-	Older       *audittrail.Cursor // continues the search; nil if nothing is older
-	Reason      phrase.Text
-}
-
 // Model is the state of the page. It is a value type.
 //
-// A search has three stages. requestSearch asks a member, and sets the tag in lastSearch. onFound
-// clears the tag, and sends the office a record of the viewing; the results wait in nav's job. Once
-// the office accepts that record, onRecorded moves them to results, which the page shows. An export
-// is recorded first in the same way.
+// The page has two tabs: the history of changes (see history_search.go), and the answer to a complaint
+// about one ticket (see complaint.go).
 type Model struct {
 	namesErasedUntil string // the last day whose names were erased
 
@@ -82,20 +62,6 @@ type Model struct {
 	complaint complaint // the second tab
 
 	intents []Intent // what Update will return
-}
-
-// results are one page of a search.
-type results struct {
-	filter audittrail.Filter
-	pages  []audittrail.Cursor // stack of older pages, current last; empty on the newest
-	found  SearchResult
-}
-
-// access is a viewing or an export of the trail. It is itself recorded in the trail, and takes place only after that.
-type access struct {
-	results
-	export    Intent     // saves or prints; nil for a viewing
-	explained *Explained // set if a ticket's account is viewed instead of results
 }
 
 // New returns the initial model.
@@ -194,144 +160,27 @@ func (m Model) ForReader(who plan.PersonID, forbids refusal.Check) Model {
 
 func (m Model) today() calendar.Date { return calendar.DateOf(m.now.Time(), m.zone) }
 
-// openingDays is how many days the history opens on, since most days have no change.
-const openingDays = 30
-
-// typedDays returns the texts of the first and the last day. Until the user types one, the history covers openingDays,
-// but a ticket is looked for only today, since numbers repeat daily.
-func (m Model) typedDays() [2]string {
-	if m.hasTypedDays {
-		return m.days
+// showTab shows a tab and loads its results. A ticket's number that was typed into the history's search
+// is carried over to the complaint.
+func (m *Model) showTab(isComplaint bool, w section.Env) {
+	if number := m.typedTicket(); number != "" && !m.complaint.isShown {
+		m.complaint.ticket = number
 	}
-	first := m.today()
-	if !m.complaint.isShown && m.typedTicket() == "" {
-		first = first.AddDays(1 - openingDays)
-	}
-	return [2]string{calendartext.FormatDate(first), calendartext.FormatDate(m.today())}
+	m.complaint.isShown = isComplaint
+	m.onOpen("", w)
 }
 
-// typedFilter returns the filter entered in the form, or the ID of an invalid field.
-func (m Model) typedFilter() (f audittrail.Filter, invalidField string) {
-	today, days := m.today(), m.typedDays()
-	from, to, ok := calendartext.ParsePastRange(days[0], days[1], today)
-	if from.IsZero() {
-		return f, fromID
-	}
-	if !ok {
-		return f, toID
-	}
-
-	f = audittrail.Filter{
-		Person: string(m.person),
-		Desk:   string(m.desk),
-		Ticket: m.typedTicket(),
-		From:   queue.At(startOf(from, m.zone)),
-		To:     queue.At(startOf(to.AddDays(1), m.zone)),
-	}
-
-	if m.kind != allKinds {
-		f.Kind = m.kind
-		f.NoTickets = m.kind == "" && f.Ticket == ""
-		f.OnlyChanges = f.NoTickets && f.Desk == "" // whoever asks about a desk means its work
-	}
-	if p, known := m.plan.Person(m.person); known {
-		f.Name = p.Name
-	}
-	return f, ""
-}
-
-// allKinds is the category that also includes the entries about tickets.
-const allKinds audittrail.Kind = "all"
-
-// typedTicket returns the typed words as a ticket's number, or "" if they are not one. While the
-// category of tickets is chosen, anything shaped like a number counts, since its series may have
-// been removed.
-func (m Model) typedTicket() string {
-	number := ticketNumber(m.words)
-	if m.isOfASeries(number) || m.kind == audittrail.OfTickets && ticketShape.MatchString(number) {
-		return number
-	}
-	return ""
-}
-
-func (m *Model) search(w section.Env) {
-	f, invalidField := m.typedFilter()
-	m.invalidField = invalidField
-	if invalidField == "" && w.Forbids(audittrail.RecordAuditView{}) == nil {
-		m.requestSearch(f, nil)
-	}
-}
-
-// cancelSearch drops a search that is under way, and reports whether a new one may begin. During an export it may not.
-func (m *Model) cancelSearch() bool {
-	if job, busy := m.nav.Job(); busy && job.export != nil {
-		m.nav.Warn(phrase.T("sending.busy"))
-		return false
-	}
-	m.nav.Reset()
-	m.lastSearch.found.Tag = ""
-	m.complaint.awaitedTag = ""
-	return true
-}
-
-// requestSearch asks a member for a page of results, starting from the last cursor in pages.
-func (m *Model) requestSearch(f audittrail.Filter, pages []audittrail.Cursor) {
-	mayBegin := m.cancelSearch()
-	if !mayBegin {
-		return
-	}
-
-	if f != m.filter { // what is shown must match the filters
-		m.results = results{}
-		m.acts = nil
-	}
-
-	m.searchCount++
-	m.lastSearch = results{filter: f, pages: pages, found: SearchResult{Tag: strconv.Itoa(m.searchCount)}}
-	m.intents = append(m.intents, Search{Tag: m.lastSearch.found.Tag, Query: searchQuery(f, pages)})
-}
-
-// searchQuery returns the query for the last of pages, or for the newest entries if pages is empty.
-func searchQuery(f audittrail.Filter, pages []audittrail.Cursor) audittrail.Query {
-	if len(pages) == 0 {
-		return audittrail.Query{Filter: f}
-	}
-	return f.Older(pages[len(pages)-1])
-}
-
-func (m Model) isSearching() bool { return m.lastSearch.found.Tag != "" }
-
-// onFound handles search results. They are not shown until the access has been recorded.
-func (m *Model) onFound(result SearchResult) {
-	if !m.isSearching() || result.Tag != m.lastSearch.found.Tag {
-		return
-	}
-
-	m.lastSearch.found.Tag = ""
-	if !result.Reason.Empty() {
-		m.nav.Warn(result.Reason)
-		return
-	}
-
-	m.record(access{results: results{filter: m.lastSearch.filter, pages: m.lastSearch.pages, found: result}})
-}
-
-// record puts an access into the audit trail.
-func (m *Model) record(a access) {
-	c := audittrail.RecordAuditView{Filter: searchQuery(a.filter, a.pages).Filter, Found: a.found.Total, Exported: a.export != nil}
-	m.intents = append(m.intents, m.nav.Send(a, c)...)
-}
-
-// onRecorded carries out an access, now that the office has recorded it.
-func (m *Model) onRecorded(a access) {
+// onOpen opens the tab that an item names, or else stays on the current tab, and loads that tab's
+// results.
+func (m *Model) onOpen(item string, w section.Env) {
+	number, isComplaint := strings.CutPrefix(item, section.ComplaintItem)
 	switch {
-	case a.export != nil:
-		m.intents = append(m.intents, a.export)
-	case a.explained != nil:
-		m.complaint.show(a)
+	case isComplaint:
+		m.hasTypedDays = false // the ticket is looked for today
+		m.explainHolder(number, w.Now, w)
+	case m.complaint.isShown:
+		m.explain(0, w)
 	default:
-		m.results = a.results
-		m.chosen = 0
-		m.describeActs()
+		m.search(w)
 	}
 }

@@ -17,17 +17,17 @@ import (
 // Some lists in a plan are keyed by date: days off, special hours, absences and exceptions. The
 // trail has an entry for each item, which this file names and merges into ranges of days.
 
-// datedKinds maps the lists whose items are keyed by date to the calendar's names for them.
-var datedKinds = map[string]string{
-	"Closures":   "dates.kind.closed",
-	"Special":    "dates.kind.hours",
-	"absences":   "dates.kind.away",
-	"exceptions": "dates.kind.closed",
+// datedKinds maps the lists whose items are keyed by date to what those items do.
+var datedKinds = map[string]plan.Effect{
+	"Closures":   plan.Closed,
+	"Special":    plan.OtherHours,
+	"absences":   plan.Away,
+	"exceptions": plan.Closed, // unless the item has hours
 }
 
 // datedItem is a day off, a day with other hours, an absence or a service's exception.
 type datedItem struct {
-	kind  string // a key of the catalogue
+	kind  plan.Effect
 	date  calendar.Date
 	last  calendar.Date // of the range that it begins, or else date
 	desk  string        // of an absence
@@ -63,7 +63,7 @@ func datedItemAt(path []string) (item datedItem, found bool) {
 	if path[i] == "exceptions" && err == nil {
 		last, hasHours := strings.CutSuffix(rest, " hours")
 		if hasHours {
-			item.kind = datedKinds["Special"]
+			item.kind = plan.OtherHours
 		}
 		item.desk = ""
 		item.owner = path[:i]
@@ -73,7 +73,8 @@ func datedItemAt(path []string) (item datedItem, found bool) {
 }
 
 func (m Model) datedSubject(item datedItem) subject {
-	s := subject{m.localize(phrase.T(item.kind)) + ": " + calendartext.FormatDate(item.date), m.localize(fieldText(item.field))}
+	kind := m.localize(phrase.T("dates.kind." + string(item.kind)))
+	s := subject{kind + ": " + calendartext.FormatDate(item.date), m.localize(fieldText(item.field))}
 	if item.date.Before(item.last) {
 		s.thing += "–" + calendartext.FormatDate(item.last)
 	}

@@ -9,12 +9,10 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/audittrail"
-	"okienko/office/machines"
-	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
-// This file describes an entry's author, location and subject. text_values.go describes its values.
+// This file names what an entry has changed, its subject. text_values.go describes its values.
 //
 // An entry of the audit trail records one change. Its What is the kind of command, its About is a
 // path that names what changed, and its From and To are the old and the new value as text. Paths
@@ -43,53 +41,6 @@ func PriorityReason(rail, class string) phrase.Text {
 		return phrase.T("rail.by_class." + class)
 	}
 	return phrase.T("rail.why." + rail)
-}
-
-// authorText returns the author of an entry. Without a person, the trail does not tell whether a computer acted by
-// itself or somebody used it without signing in, so the computer is named.
-func (m Model) authorText(e queue.Traced) phrase.Text {
-	_, isListed := m.plan.Person(plan.PersonID(e.Person))
-	switch {
-	case e.Person != "" && audittrail.IsOfTicket(e) && !isListed: // a ticket's entries hold the clerk's name, and not an ID
-		return phrase.Literal(e.Person)
-	case e.Person != "":
-		return m.personText(plan.PersonID(e.Person))
-	case isByKey(e):
-		return phrase.T("trace.by_key")
-	case m.isByResident(e):
-		return phrase.T("trace.by_resident")
-	case isByComputer(e):
-		return phrase.T("trace.by_computer", "Name", m.machineName(e.Machine))
-	case isGuess(e), audittrail.IsOfTicket(e): // erasing the clerks' names from old tickets erases the computers too
-		return phrase.T("trace.unknown")
-	}
-	return phrase.T("trace.by_program")
-}
-
-// isByKey reports whether the recovery key authorised an entry's command.
-func isByKey(e queue.Traced) bool { return strings.HasSuffix(e.What, "_with_key") }
-
-// isGuess reports whether an entry is an attempt at a PIN or a code, which anybody could have
-// typed.
-func isGuess(e queue.Traced) bool {
-	return e.What == "sign_in" || e.What == (machines.CountTry{}).Kind()
-}
-
-func isByComputer(e queue.Traced) bool {
-	isByHuman := e.Person != "" || isGuess(e) || isByKey(e)
-	return e.Machine != "" && !isByHuman
-}
-
-// locationText returns the desk and machine of an entry.
-func (m Model) locationText(e queue.Traced) phrase.Text {
-	computer := m.machineName(e.Machine)
-	switch {
-	case e.Desk != "" && computer != "":
-		return phrase.Literal(m.nameOf("desks", e.Desk) + ", " + computer)
-	case e.Desk != "":
-		return phrase.Literal(m.nameOf("desks", e.Desk))
-	}
-	return phrase.Literal(computer)
 }
 
 // subject is what an entry changed: a thing, and perhaps only one of its fields.
@@ -202,8 +153,9 @@ func (m Model) exportName(what, department string) string {
 	return name + ": " + m.nameOf("departments", department)
 }
 
-// planSubject formats a path in the plan. The subject's thing is the part of the plan, including
-// the item if that part is a list.
+// planSubject formats a path in the plan. Its first word is a part of the plan. If that part is a list, the
+// second word is the ID of an item, which is the subject's thing. So "services/passport/minutes" has the
+// service for its thing, and the minutes for its field.
 func (m Model) planSubject(path string) subject {
 	if path == "" {
 		return subject{thing: m.localize(phrase.T("trace.about.plan"))}
@@ -213,31 +165,43 @@ func (m Model) planSubject(path string) subject {
 		return m.datedSubject(item)
 	}
 
-	// After the name of a list comes the ID of an item, and any other word is a field. So "services/passport/minutes"
-	// has the service for its thing, and the minutes for its field.
-	texts := []string{m.localize(partText(words[0]))}
-	thingEnds := 1                // how many of texts name the thing
-	list := listOfField[words[0]] // set while the next word is an ID in it
-	for i, word := range words[1:] {
-		switch {
-		case list != "":
-			texts = append(texts, m.nameOf(list, word))
+	part, rest := words[0], words[1:]
+	thing := m.localize(partText(part))
+	var fields []string
+	if len(rest) > 0 && listOfField[part] != "" {
+		thing = m.itemName(part, rest[0])
+		rest = rest[1:]
+	} else if len(rest) > 0 && part == "rules" {
+		fields = []string{m.localize(ruleText(rest[0]))}
+		rest = rest[1:]
+	}
+	return subject{thing, strings.Join(append(fields, m.pathNames(rest)...), ", ")}
+}
+
+// itemName names an item of one of the plan's lists, together with its kind.
+func (m Model) itemName(part, id string) string {
+	name := m.nameOf(listOfField[part], id)
+	if part == "desks" || part == "people" { // "Desk 3" or a person's name says what it is
+		return name
+	}
+	if kind := itemKinds[part]; kind != "" {
+		return m.localize(phrase.T("setup.thing."+kind, "Name", name))
+	}
+	return m.localize(partText(part)) + ", " + name
+}
+
+// pathNames names the words of a path within an item. Each is a field, or else the ID that follows the
+// name of an inner list.
+func (m Model) pathNames(words []string) (names []string) {
+	list := "" // set while the next word is an ID in it
+	for _, word := range words {
+		if list != "" {
+			names = append(names, m.nameOf(list, word))
 			list = ""
-			switch kind := itemKinds[words[0]]; {
-			case i > 0: // an item of an inner list is part of the field
-			case words[0] == "desks", words[0] == "people": // "Desk 3" or a person's name needs no name of the list before it
-				texts = texts[1:]
-			case kind != "": // one phrase names both the kind and the item
-				texts = []string{m.localize(phrase.T("setup.thing."+kind, "Name", texts[1]))}
-			default:
-				thingEnds = 2 // the list's name and the item's
-			}
-		case i == 0 && words[0] == "rules":
-			texts = append(texts, m.localize(ruleText(word)))
-		default:
-			texts = append(texts, m.localize(fieldText(word)))
+		} else {
+			names = append(names, m.localize(fieldText(word)))
 			list = listOfField[word]
 		}
 	}
-	return subject{strings.Join(texts[:thingEnds], ", "), strings.Join(texts[thingEnds:], ", ")}
+	return names
 }

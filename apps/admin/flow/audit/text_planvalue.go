@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -13,6 +14,10 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
+
+// When the plan (the office's configuration) changes, the audit trail stores each old and new value as text:
+// a single value, or JSON for a whole item. This file makes such a value readable. It names IDs, translates
+// constants, and formats dates and hours. A field is the last word of the value's path, in lower case.
 
 // planValue formats a plan value for display. The log holds composite values as JSON, truncated if
 // long. Text typed by a user is returned unchanged.
@@ -66,11 +71,16 @@ func (m Model) formatJSON(d *json.Decoder, field string) (text string, whole boo
 // formatArray formats the rest of an array whose opening bracket has been read. An array of
 // opening hours has an element for each weekday, from Sunday on.
 func (m Model) formatArray(d *json.Decoder, field string) (text string, whole bool) {
+	isWeek := field == "week" || field == "hours"
 	var parts []string
 	for day := time.Sunday; d.More(); day++ {
-		element, ok := m.formatJSON(d, field)
-		if field == "week" || field == "hours" {
-			element = m.openOn(day, element)
+		elementField := field
+		if isWeek {
+			elementField = weekdayField
+		}
+		element, ok := m.formatJSON(d, elementField)
+		if isWeek && element != "" {
+			element = m.localize(phrase.T(weekdays[day%7])) + " " + element
 		}
 		if element != "" {
 			parts = append(parts, element)
@@ -107,12 +117,16 @@ func (m Model) formatObject(d *json.Decoder) (text string, whole bool) {
 	return strings.Join(parts, "; "), err == nil
 }
 
-// openOn formats the hours of a weekday. It returns "" for a closed day.
-func (m Model) openOn(day time.Weekday, hours string) string {
-	if hours == "" || hours == m.localize(closedText) {
+// weekdayField stands for the field of an element in a week of opening hours, which has no name of its own.
+const weekdayField = "week/day"
+
+// openHours formats a day's opening hours. It returns "" for a closed day.
+func openHours(v string) string {
+	hours, err := calendar.ParseSpan(v)
+	if err != nil || hours == (calendar.Span{}) {
 		return ""
 	}
-	return m.localize(phrase.T(weekdays[day%7])) + " " + hours
+	return calendartext.FormatHours(hours)
 }
 
 var closedText = phrase.T("setup.closed")
@@ -180,10 +194,9 @@ func (m Model) formatScalar(field, v string) string {
 			return m.localize(phrase.T("right." + v))
 		}
 	case "week", "hours":
-		if hours, err := calendar.ParseSpan(v); err == nil && hours != (calendar.Span{}) {
-			return calendartext.FormatHours(hours)
-		}
-		return m.localize(closedText)
+		return cmp.Or(openHours(v), m.localize(closedText))
+	case weekdayField:
+		return openHours(v) // a week leaves its closed days out
 	case "date", "from", "to", "last_day":
 		if day, err := calendar.ParseDate(v); err == nil {
 			return calendartext.FormatDate(day)

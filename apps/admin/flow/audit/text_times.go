@@ -2,8 +2,10 @@ package audit
 
 import (
 	"strconv"
+	"strings"
 	"time"
 
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/queue"
@@ -46,4 +48,25 @@ func gapTimes(gap queue.Interval, zone *time.Location) (from, to string) {
 		return phrase.Clock(first), phrase.Clock(last)
 	}
 	return first.Format(dateLayout) + ", " + phrase.Clock(first), last.Format(dateLayout) + ", " + phrase.Clock(last)
+}
+
+// localTimes formats a date or timestamp of the log, or a range such as "FROM/TO", in the office's
+// zone. It returns any other word unchanged.
+func (m Model) localTimes(word string) string {
+	parts := strings.Split(word, "/")
+	for i, p := range parts {
+		if date, err := calendar.ParseDate(p); err == nil {
+			parts[i] = calendartext.FormatDate(date)
+			continue
+		}
+		t, err := time.Parse(time.RFC3339, p)
+		if err != nil {
+			return word
+		}
+		parts[i] = phrase.Clock(t.In(m.zone))
+		if hour, minute, _ := t.In(m.zone).Clock(); i > 0 && hour == 0 && minute == 0 {
+			parts[i] = "24:00" // the end of a day
+		}
+	}
+	return strings.Join(parts, "–")
 }

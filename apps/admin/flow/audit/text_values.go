@@ -4,13 +4,10 @@ import (
 	"path"
 	"slices"
 	"strings"
-	"time"
 
-	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/audittrail"
-	"okienko/office/calendar"
 	"okienko/office/queue"
 )
 
@@ -107,63 +104,6 @@ func hasOpaqueValues(e queue.Traced) bool {
 	})
 }
 
-// word translates a word that the program has generated.
-func (m Model) word(generated string) string {
-	if key := "trace.value." + strings.ReplaceAll(generated, "-", "_"); i18n.Has(key) {
-		return m.localize(phrase.T(key))
-	}
-	return m.localTimes(generated)
-}
-
-// generatedText translates the words of a value that the program generated. Text typed by a user is
-// never translated, because the audit trail is evidence. It overwrites words.
-func (m Model) generatedText(about string, words []string) phrase.Text {
-	// generated is how many words at the start are the program's. hasEnd means that the last word may
-	// be a time. A stopped service, for example, has one generated word, then the reason as it was
-	// typed, and then its end.
-	generated, hasEnd := len(words), false
-	kind, _, _ := strings.Cut(about, "/")
-	switch what := path.Base(about); {
-	case about == kind && kind != "day" && kind != "pins": // a single setting
-		generated = 0
-	case kind == "mail", kind == "machine" && what == "name", about == "office/night", about == "desk/"+what:
-		// The last of these is "desk/ID" without a field, whose value is the clerk's name.
-		generated = 0
-	case kind == "desk" && (what == "also_calls" || what == "calls_first" || what == "room_today"):
-		generated = 0
-	case kind == "department" && len(words) == 2 && words[0] == "yes": // help with all services, and its end
-		generated, hasEnd = 1, true
-	case kind == "department" && len(words) > 1: // the names of the services that it helps with
-		generated, hasEnd = 0, true
-	case kind == "hall" && what == "message":
-		generated, hasEnd = 0, true
-	case kind == "service" && what == "stopped", kind == "desk" && what == "no_tickets":
-		generated, hasEnd = 1, true
-	case kind == "desk" && what == "break":
-		generated = 1
-	}
-
-	// Translate the generated words and the final time, and count the typed words between them.
-	typed := 0
-	for i, word := range words {
-		_, err := time.Parse(time.RFC3339, word)
-		switch {
-		case i < generated:
-			words[i] = m.word(word)
-		case hasEnd && i == len(words)-1 && err == nil:
-			words[i] = m.localize(phrase.T("trace.until", "Time", m.localTimes(word)))
-		default:
-			typed++
-		}
-	}
-
-	// A colon separates one generated word from the typed text, as in "stopped: printer broken".
-	if generated == 1 && typed > 0 {
-		words[0] += ":"
-	}
-	return phrase.Literal(strings.Join(slices.DeleteFunc(words, func(w string) bool { return w == "" }), " "))
-}
-
 // helpText names the desk that calls for help, and who answers.
 // The words are "desk/A", then "desk/B" if that desk has answered, or "answered" if a manager has.
 func (m Model) helpText(words []string) phrase.Text {
@@ -211,25 +151,4 @@ func (m Model) setupText(v string) phrase.Text {
 		}
 	}
 	return phrase.Literal(strings.Join(parts, ", "))
-}
-
-// localTimes formats a date or timestamp of the log, or a range such as "FROM/TO", in the office's
-// zone. It returns any other word unchanged.
-func (m Model) localTimes(word string) string {
-	parts := strings.Split(word, "/")
-	for i, p := range parts {
-		if date, err := calendar.ParseDate(p); err == nil {
-			parts[i] = calendartext.FormatDate(date)
-			continue
-		}
-		t, err := time.Parse(time.RFC3339, p)
-		if err != nil {
-			return word
-		}
-		parts[i] = phrase.Clock(t.In(m.zone))
-		if i > 0 && parts[i] == "0:00" {
-			parts[i] = "24:00" // the end of a day
-		}
-	}
-	return strings.Join(parts, "–")
 }

@@ -35,6 +35,8 @@ type Ordered struct {
 	Action  remote.Action
 	Picture image.Image
 	Reason  string
+
+	IsRefused bool // the program got the order, and has not carried it out
 }
 
 // screenshot is the last picture of the chosen machine's screen.

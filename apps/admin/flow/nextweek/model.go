@@ -117,7 +117,7 @@ func Update(m Model, msg any, w section.Env) (Model, []Intent) {
 	case page.Pressed:
 		return m.onPressed(msg)
 	case page.FileChosen:
-		if msg.ID == pdfID && m.isPrintable() {
+		if msg.ID == pdfID && m.weekState() == weekReady {
 			intents := m.record(saving.Save{ID: name, Path: msg.Path, Format: saving.PDF, Document: m.document(), Lang: w.Lang})
 			return m, intents
 		}
@@ -182,13 +182,47 @@ func (m Model) exportRecord() audittrail.RecordExport {
 
 func (m Model) forbidden() *queue.Refusal { return m.env.Forbids(m.exportRecord()) }
 
-// isPrintable reports whether there is a week with figures for some department, and the user may
-// export it.
-func (m Model) isPrintable() bool {
-	if m.week == nil || len(m.week.Days) == 0 || m.forbidden() != nil {
-		return false
+// weekState says whether there are figures for next week, or else why not.
+type weekState int
+
+const (
+	weekReady        weekState = iota
+	weekForbidden              // the user may not see the office's figures
+	weekFailed                 // the past days could not be fetched
+	weekInWork                 // it is being planned
+	weekTooFewDays             // the office has not worked long enough for a forecast
+	weekClosed                 // the office is closed all next week
+	weekTooFewVisits           // no department has enough past visits
+)
+
+func (m Model) weekState() weekState {
+	if m.forbidden() != nil {
+		return weekForbidden
 	}
-	return slices.ContainsFunc(m.week.Departments, func(d staffing.Department) bool { return !d.TooLittle })
+	if m.failure != "" {
+		return weekFailed
+	}
+	if m.isWorking {
+		return weekInWork
+	}
+	if m.pastDays() < staffing.FewestDays {
+		return weekTooFewDays
+	}
+	if len(m.week.Days) == 0 {
+		return weekClosed
+	}
+	if !slices.ContainsFunc(m.week.Departments, func(d staffing.Department) bool { return !d.TooLittle }) {
+		return weekTooFewVisits
+	}
+	return weekReady
+}
+
+// pastDays returns the number of past days on which the week rests, or 0 if there is no week.
+func (m Model) pastDays() int {
+	if m.week == nil {
+		return 0
+	}
+	return m.week.PastDays
 }
 
 // onPressed passes a press to its button.

@@ -11,6 +11,10 @@ import (
 	"okienko/office/staffing"
 )
 
+// This file draws the page about next week: advice on where to open or spare a desk, and a table of the waits
+// that are expected. An outlook is a department's expected wait on one day. It misses the target if it is
+// longer than the plan allows.
+
 // Page describes what the section shows.
 func (m Model) Page(w section.Env) page.Page {
 	m.env = w
@@ -35,8 +39,9 @@ func (m *Model) buildPage() *pageBuilder {
 		Line:     m.nav.StatusLine(),
 	}
 	pb.Builder = builder.New(&pb.Page)
-	if why := m.whyNoFigures(); why != nil {
-		pb.AddAll(why...)
+	if state := m.weekState(); state != weekReady {
+		pb.Add(page.Block{Kind: page.Body, ID: "about", Text: phrase.T("nextweek.about")})
+		pb.Add(m.whyNoFigures(state))
 		return pb
 	}
 
@@ -80,37 +85,27 @@ func (pb *pageBuilder) addWeek() {
 	pb.Add(page.Block{Kind: page.SecondaryText, ID: "basis", Text: pb.joined(pb.basisText())})
 }
 
-// whyNoFigures returns the blocks that explain why there are no figures to show, or nil if there
-// are figures.
-func (m Model) whyNoFigures() []page.Block {
-	blocks := func(kind page.Kind, weight page.Severity, text phrase.Text) []page.Block {
-		return []page.Block{
-			{Kind: page.Body, ID: "about", Text: phrase.T("nextweek.about")},
-			{Kind: kind, ID: "why", Severity: weight, Text: text},
-		}
+// whyNoFigures returns the block that explains a state other than weekReady.
+func (m Model) whyNoFigures(state weekState) page.Block {
+	why := page.Block{Kind: page.Note, ID: "why"}
+	switch state {
+	case weekForbidden:
+		why.Severity = page.Warning
+		why.Text = phrase.T("pastdays.no_right")
+	case weekFailed:
+		why.Severity = page.Warning
+		why.Text = phrase.T(m.failure)
+	case weekInWork:
+		why.Kind = page.SecondaryText
+		why.Text = phrase.T("nextweek.working", "Percent", strconv.Itoa(m.percent))
+	case weekTooFewDays:
+		why.Text = phrase.T("nextweek.too_short", "Needed", strconv.Itoa(staffing.FewestDays), "Had", strconv.Itoa(m.pastDays()))
+	case weekClosed:
+		why.Text = phrase.T("nextweek.closed")
+	case weekTooFewVisits:
+		why.Text = phrase.T("nextweek.too_little")
 	}
-
-	switch {
-	case m.forbidden() != nil:
-		return blocks(page.Note, page.Warning, phrase.T("pastdays.no_right"))
-	case m.failure != "":
-		return blocks(page.Note, page.Warning, phrase.T(m.failure))
-	case m.isWorking:
-		return blocks(page.SecondaryText, page.Info, phrase.T("nextweek.working", "Percent", strconv.Itoa(m.percent)))
-	case m.week == nil:
-		return blocks(page.Note, page.Info, tooFewDaysText(0))
-	case m.week.PastDays < staffing.FewestDays:
-		return blocks(page.Note, page.Info, tooFewDaysText(m.week.PastDays))
-	case len(m.week.Days) == 0:
-		return blocks(page.Note, page.Info, phrase.T("nextweek.closed"))
-	case !m.isPrintable():
-		return blocks(page.Note, page.Info, phrase.T("nextweek.too_little"))
-	}
-	return nil
-}
-
-func tooFewDaysText(days int) phrase.Text {
-	return phrase.T("nextweek.too_short", "Needed", strconv.Itoa(staffing.FewestDays), "Had", strconv.Itoa(days))
+	return why
 }
 
 // weekTable returns the table of waits, with a row for each department and a column for each day.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"time"
 
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
@@ -13,23 +12,74 @@ import (
 	"okienko/internal/ui/screen"
 	"okienko/office/feature"
 	"okienko/office/plan"
+	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
-// These pages show an alert after it has been raised: whether it is in force, and which screens
-// have shown it. A screen that has shown an alert is called lit, and a screen that should have
-// shown it but has not is unlit.
+// These pages list the alerts that have been raised, and end one. An alert with a Source is an official
+// warning that an outside source has raised. An all-clear is a short alert that says that the danger is
+// over. A screen that has shown an alert is called lit.
+
+// alertPhase says where an alert is in its life.
+type alertPhase int
+
+const (
+	alertAhead   alertPhase = iota // an official warning that has not begun
+	alertInForce                   // the screens show it
+	alertEnded                     // somebody has ended it
+	alertExpired                   // its time is up
+)
+
+func phaseOf(a signage.Alert, now queue.Moment) alertPhase {
+	if a.Ended != 0 {
+		return alertEnded
+	}
+	if a.Until <= now {
+		return alertExpired
+	}
+	if isAhead(a, now) {
+		return alertAhead
+	}
+	return alertInForce
+}
+
+// isOver reports whether an alert can no longer be shown.
+func isOver(a signage.Alert, now queue.Moment) bool {
+	phase := phaseOf(a, now)
+	return phase == alertEnded || phase == alertExpired
+}
+
+// isAhead reports whether an alert is an official warning that has not begun, or was ended before it began.
+func isAhead(a signage.Alert, now queue.Moment) bool {
+	return a.Source != "" && a.From > cmp.Or(a.Ended, now)
+}
+
+func (m *Model) alertState(a signage.Alert) phrase.Text {
+	switch phaseOf(a, m.env.Now) {
+	case alertEnded:
+		return phrase.T("alert.state_ended", "Time", m.momentText(a.Ended))
+	case alertExpired:
+		return phrase.T("alert.state_over", "Time", m.momentText(a.Until))
+	case alertAhead:
+		return phrase.T("alert.state_ahead", "Time", m.momentText(a.From))
+	}
+	if a.UntilEnded() {
+		return phrase.T("alert.state_open")
+	}
+	return phrase.T("alert.state_in_force", "Time", m.momentText(a.Until))
+}
 
 // alertsInForce returns the alerts in force. Alerts raised by people come before official warnings,
 // and within each group the newest comes first.
 func (m *Model) alertsInForce() (own []signage.Alert) {
 	var warnings []signage.Alert
 	for _, a := range slices.Backward(m.state.Alerts) {
-		switch {
-		case m.isOver(a) || m.isAhead(a) || a.AllClear: // not in force
-		case a.Source != "":
+		if phaseOf(a, m.env.Now) != alertInForce || a.AllClear {
+			continue
+		}
+		if a.Source != "" {
 			warnings = append(warnings, a)
-		default:
+		} else {
 			own = append(own, a)
 		}
 	}
@@ -44,43 +94,13 @@ func (m *Model) titleOf(a signage.Alert) phrase.Text {
 	return phrase.Literal(title)
 }
 
-// litText says how many of an alert's screens have shown it.
-func (m *Model) litText(a signage.Alert) phrase.Text {
-	if len(a.Lit) == 0 && m.hasNoScreens(a) {
-		return phrase.T("noscreens.none")
-	}
-	return phrase.T("alert.lit", "Some", strconv.Itoa(len(a.Lit)), "All", strconv.Itoa(len(a.Lit)+len(m.state.Unlit(a))))
-}
-
-// isOver reports whether an alert can no longer be shown.
-func (m *Model) isOver(a signage.Alert) bool { return a.Ended != 0 || a.Until <= m.env.Now }
-
-// isAhead reports whether an alert is an official warning that has not begun, or was ended before it began.
-func (m *Model) isAhead(a signage.Alert) bool {
-	return a.Source != "" && a.From > cmp.Or(a.Ended, m.env.Now)
-}
-
-func (m *Model) alertState(a signage.Alert) phrase.Text {
-	switch {
-	case a.Ended != 0:
-		return phrase.T("alert.state_ended", "Time", m.momentText(a.Ended))
-	case m.isOver(a):
-		return phrase.T("alert.state_over", "Time", m.momentText(a.Until))
-	case m.isAhead(a):
-		return phrase.T("alert.state_ahead", "Time", m.momentText(a.From))
-	case a.UntilEnded():
-		return phrase.T("alert.state_open")
-	}
-	return phrase.T("alert.state_in_force", "Time", m.momentText(a.Until))
-}
-
 // alertTable adds a table of alerts, each with its state and its count of lit screens.
 func (pb *pageBuilder) alertTable(all []signage.Alert, pick func(signage.AlertID)) *page.Block {
 	rows := builder.Map(all, func(a signage.Alert) page.Row {
-		state := stateCell(pb.alertState(a), !pb.isOver(a))
+		state := stateCell(pb.alertState(a), !isOver(a, pb.env.Now))
 		lit := page.Cell{Order: int64(len(a.Lit))}
 		state.Order = int64(a.From) // The column sorts by time, not by severity.
-		if !pb.isAhead(a) {
+		if !isAhead(a, pb.env.Now) {
 			lit.Text = phrase.Literal(strconv.Itoa(len(a.Lit)) + "/" + strconv.Itoa(len(a.Lit)+len(pb.state.Unlit(a))))
 		}
 		return page.Row{ID: string(a.ID), Text: pb.titleOf(a), Cells: []page.Cell{state, lit}}
@@ -113,7 +133,7 @@ func (pb *pageBuilder) alertsPage() {
 	pb.Heading(pb.titleOf(a))
 	pb.alertDetails(a)
 	pb.deliveryReport(a)
-	if !pb.isOver(a) {
+	if !isOver(a, pb.env.Now) {
 		pb.FooterButton(pb.Button("prove", phrase.T("alert.do_prove"), func() { pb.showAlertStatus(a.ID) }), "")
 		pb.PressOnOpen(table.ID, "prove")
 	}
@@ -140,7 +160,7 @@ func (pb *pageBuilder) alertStatusPage() {
 	pb.alertDetails(a)
 
 	pb.FooterButton(pb.Back(func() { pb.isAlerting = false }), page.BackKey)
-	if pb.isOver(a) {
+	if isOver(a, pb.env.Now) {
 		return
 	}
 
@@ -160,70 +180,20 @@ func (pb *pageBuilder) alertStatusPage() {
 // a catalogue key.
 func (pb *pageBuilder) endButton(id, label, prompt string, end signage.EndAlert) screen.Item {
 	return pb.buttonUnless(pb.refusalText(end), id, label, func() {
-		isConfirmed := pb.confirm(id, phrase.T(prompt))
-		if isConfirmed {
-			pb.restartEmergency(atAlertStatus)
-			pb.request(pb.emergency.Send(job{notice: phrase.T("alert.line_ended")}, end)...)
-		}
+		pb.onSecondPress(id, phrase.T(prompt), func() { pb.endAlert(end) })
 	})
+}
+
+// endAlert sends end at once, even if an earlier command has had no answer.
+func (m *Model) endAlert(end signage.EndAlert) {
+	m.restartEmergency(atAlertStatus)
+	m.request(m.emergency.Send(job{notice: phrase.T("alert.line_ended")}, end)...)
 }
 
 // translated returns a text of the catalogue in all languages.
 func translated(key string) signage.Text {
 	t := phrase.T(key)
 	return signage.Text{PL: i18n.Localize("pl", t), EN: i18n.Localize("en", t), UK: i18n.Localize("uk", t)}
-}
-
-// deliveryReport lists the screens that have not shown an alert, and then the others, the slowest
-// first.
-func (pb *pageBuilder) deliveryReport(a signage.Alert) {
-	unlit := pb.sortedByUnit(pb.state.Unlit(a))
-	// Unless a case below applies, the alert is over and some screens never showed it.
-	note := page.Block{
-		Kind:     page.Note,
-		ID:       "verdict",
-		Severity: page.Warning,
-		Glyph:    "warning",
-		Text:     phrase.T("alert.unlit_past"),
-	}
-	switch {
-	case pb.isAhead(a):
-		pb.Heading(pb.alertState(a))
-		return
-	case len(a.Lit) == 0 && pb.hasNoScreens(a):
-		pb.Heading(pb.litText(a))
-		if !pb.isOver(a) {
-			pb.Warning(phrase.T("noscreens.warn"))
-		}
-		return
-	case len(unlit) == 0:
-		note.Severity = page.Info
-		note.Glyph = "check"
-		note.Text = phrase.T("alert.all_lit")
-	case !pb.isOver(a):
-		note.Severity = page.Alarm
-		note.Text = phrase.T("alert.unlit", "Time", pb.durationText(max(0, pb.env.Now.Since(a.From)), 0))
-	}
-	pb.Add(note)
-
-	row := func(id signage.ScreenID, glyph string, shown page.Cell) page.Row {
-		v, _ := pb.state.Screen(id)
-		return page.Row{
-			ID:    string(id),
-			Glyph: glyph,
-			Text:  pb.screenName(id),
-			Cells: []page.Cell{shown, {Text: pb.unitName(v.Settings.Unit)}},
-		}
-	}
-
-	rows := builder.Map(unlit, func(v signage.Screen) page.Row {
-		return row(v.ID, "warning", stateCell(phrase.T("alert.not_shown"), true))
-	})
-	for _, l := range slices.Backward(a.Lit) {
-		rows = append(rows, row(l.Screen, "check", page.Cell{Text: pb.delayText(l.At.Since(a.From)), Order: int64(l.At)}))
-	}
-	// Each alert's table has an ID of its own, so that the sorting of an earlier one cannot hide the unlit screens.
-	pb.Table("lit:"+string(a.ID), rows, nil, "plays.head_screen", "alert.head_shown", "screens.field_unit")
 }
 
 func (pb *pageBuilder) alertDetails(a signage.Alert) {
@@ -243,21 +213,4 @@ func (pb *pageBuilder) alertDetails(a signage.Alert) {
 	if n := len(a.Lit); n > 0 && len(pb.state.Unlit(a)) == 0 {
 		pb.LabelValue("alert.fact_last", pb.delayText(a.Lit[n-1].At.Since(a.From)))
 	}
-}
-
-func (m *Model) delayText(d time.Duration) phrase.Text {
-	return phrase.T("alert.after", "Time", m.durationText(max(0, d), 1))
-}
-
-// durationText formats d in seconds with the given number of decimals, or in whole minutes if it is
-// long.
-func (m *Model) durationText(d time.Duration, decimals int) string {
-	if d >= 2*time.Minute {
-		return m.localize(phrase.Plural("common.minutes", int(d/time.Minute)))
-	}
-	step := time.Second // becomes the value of the last digit, such as 100 ms for one decimal
-	for range decimals {
-		step /= 10
-	}
-	return m.localize(phrase.T("alert.seconds", "Seconds", i18n.Number(m.env.Lang, int(d.Round(step)/step), decimals)))
 }

@@ -9,10 +9,11 @@
 //
 // # Files
 //
-//   - model.go and pagebuilder.go hold the state and choose the page. home.go lists the screens.
+//   - model.go and pagebuilder.go hold the state and choose the page. home*.go list the screens.
+//   - orders.go sends requests straight to a display.
 //   - settings*.go edit a screen's layout, hours and sound.
 //   - sources*.go list and edit the outside sources.
 //   - alert_*.go raise an emergency alert and show which screens have it.
-//   - proofofplay.go reports what the screens have shown.
+//   - proofofplay*.go report what the screens have shown.
 //   - warnings.go reports alerts and failing sources.
 package screens

@@ -73,11 +73,16 @@ type Model struct {
 	intents []Intent // what Update will return
 }
 
-// job says what to do after some commands have succeeded.
+// job says what to do after some commands have succeeded. Most jobs have only a notice.
 type job struct {
 	notice phrase.Text
-	form   any            // the form as sent, which closes unless edited since; or a soundTest to play next
-	setup  machines.Setup // the setup to send to a display next, if any
+
+	// A form that was sent closes, unless the user has edited it since.
+	settings *settingsForm
+	source   *sourceform.Form
+
+	soundTest *soundTest     // to play next
+	setup     machines.Setup // to send to a display next, unless it is zero
 }
 
 // New returns the initial model.
@@ -192,19 +197,19 @@ func (m *Model) updateNav(n *nav.State[pageID, job], msg Msg) {
 		return
 	}
 
-	sent := outcome.Job.form
-	showsSentSettings := n.Current() == atSettings && reflect.DeepEqual(sent, m.settings)
-	showsSentSource := n.Current() == atSourceForm && reflect.DeepEqual(sent, m.sourceForm)
+	done := outcome.Job
+	showsSentSettings := n.Current() == atSettings && reflect.DeepEqual(done.settings, &m.settings)
+	showsSentSource := n.Current() == atSourceForm && reflect.DeepEqual(done.source, &m.sourceForm)
 	if showsSentSettings || showsSentSource {
 		n.Back()
 	}
-	n.Inform(outcome.Job.notice)
+	n.Inform(done.notice)
 
-	if test, isTest := sent.(soundTest); isTest {
-		m.orderSoundTest(test)
+	if done.soundTest != nil {
+		m.orderSoundTest(*done.soundTest)
 	}
-	if setup := outcome.Job.setup; setup.Machine != "" {
-		m.orderSetup(setup)
+	if done.setup.Machine != "" {
+		m.orderSetup(done.setup)
 	}
 }
 
@@ -253,16 +258,16 @@ func (m *Model) back() {
 	m.shownNav().Back()
 }
 
-// confirm reports whether the button id has been pressed for the second time in a row. At the first
-// press, it shows prompt as a warning.
-func (m *Model) confirm(id string, prompt phrase.Text) bool {
-	if m.confirming == id {
-		m.confirming = ""
-		return true
+// onSecondPress calls do if the button id has been pressed for the second time in a row. At the first
+// press, it shows prompt as a warning instead.
+func (m *Model) onSecondPress(id string, prompt phrase.Text, do func()) {
+	if m.confirming != id {
+		m.confirming = id
+		m.shownNav().Warn(prompt)
+		return
 	}
-	m.confirming = id
-	m.shownNav().Warn(prompt)
-	return false
+	m.confirming = ""
+	do()
 }
 
 // newID returns an identifier that no other window generates.

@@ -1,11 +1,8 @@
 package screens
 
 import (
-	"cmp"
-	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"okienko/apps/admin/flow/saving"
 	"okienko/internal/text/calendartext"
@@ -15,28 +12,11 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
-	"okienko/office/plan"
 	"okienko/office/signage"
 )
 
-// The proof of play reports how often and for how long the screens have shown each item in a
-// period. It is shown as a table, and can be saved as a CSV file.
-//
-// The office stores counts of plays by day, or only as a month's total. A count's Period is
-// accordingly "2026-03-14" or "2026-03".
-
-// grouping is what a row of the proof of play stands for.
-type grouping int
-
-const (
-	byItem grouping = iota
-	byScreen
-	byUnit
-	inDetail // a day, an item and a screen
-)
-
-// groupings holds the catalogue keys of the columns' heads, indexed by byItem, byScreen and byUnit.
-var groupings = []string{"plays.head_item", "plays.head_screen", "plays.head_unit"}
+// The proof of play reports how often and for how long the screens have shown each item in a period. This
+// file has its page: the filters, the table, and the buttons that save a CSV file.
 
 // The periods on offer.
 const (
@@ -62,83 +42,6 @@ type report struct {
 	from, to  calendar.Date // zero while the typed dates are invalid
 	lines     []playTotal
 	isPartial bool // some plays are left out, because only their month's total is stored
-}
-
-// playSubject is what a row is about. Fields that its grouping does not use are empty.
-type playSubject struct {
-	period string
-	item   signage.ItemID
-	label  string
-	unit   plan.UnitID
-	screen signage.ScreenID
-}
-
-type playTotal struct {
-	playSubject
-	signage.Tally
-}
-
-// subject returns the row to which a count belongs under this grouping.
-func (by grouping) subject(e signage.EditionID, c signage.Count) playSubject {
-	switch by {
-	case byItem:
-		return playSubject{item: e.Item, label: e.Label}
-	case byScreen:
-		return playSubject{screen: c.Screen}
-	case byUnit:
-		return playSubject{unit: e.Unit}
-	}
-	return playSubject{period: c.Period, item: e.Item, label: e.Label, unit: e.Unit, screen: c.Screen}
-}
-
-// periodDays returns the first and the last day of a count's period, which is a month ("2026-03") or a day.
-func periodDays(period string) (first, last string) {
-	if month, err := time.Parse("2006-01", period); err == nil {
-		return month.Format(time.DateOnly), month.AddDate(0, 1, -1).Format(time.DateOnly)
-	}
-	return period, period
-}
-
-// countPlays sums up the plays between two days, inclusive. The lines are sorted by date, and then
-// by the time shown, longest first. partial reports whether a monthly total was left out because
-// only some of its days are in the range.
-func countPlays(records []signage.Record, from, to calendar.Date, by grouping) (lines []playTotal, partial bool) {
-	type days struct{ first, last string } // written year first, so that they compare as texts
-	sums := map[playSubject]signage.Tally{}
-	spans := map[string]days{}
-	begin, end := from.String(), to.String()
-
-	for _, r := range records {
-		for _, c := range r.Counts {
-			span, known := spans[c.Period]
-			if !known {
-				span.first, span.last = periodDays(c.Period)
-				spans[c.Period] = span
-			}
-
-			if begin <= span.first && span.last <= end {
-				s := by.subject(r.Edition, c)
-				sums[s] = sums[s].Plus(c.Tally)
-			} else if begin <= span.last && span.first <= end { // a month's total of which only some days are wanted
-				partial = true
-			}
-		}
-	}
-
-	for s, sum := range sums {
-		lines = append(lines, playTotal{s, sum})
-	}
-	slices.SortFunc(lines, func(a, b playTotal) int {
-		return cmp.Or(
-			cmp.Compare(a.period, b.period),
-			b.Seconds-a.Seconds,
-			cmp.Compare(a.label, b.label),
-			cmp.Compare(a.item, b.item),
-			cmp.Compare(a.screen, b.screen),
-			cmp.Compare(a.unit, b.unit),
-		)
-	})
-	return lines, partial
 }
 
 // span returns the first and last day of the chosen period, or zero dates if the typed dates are
@@ -169,63 +72,6 @@ func (m *Model) recount() {
 	r.lines, r.isPartial = countPlays(m.state.Plays, r.from, r.to, r.by)
 }
 
-// table returns lines as a table with headers and a total. With inDetail it has columns for the
-// day, item, screen and unit. Any other grouping keeps just its own column, whose index among the
-// last three is the value of by.
-func (m *Model) table(lines []playTotal, by grouping) screen.Table {
-	heads := groupings
-	if by == inDetail {
-		heads = append([]string{"plays.head_day"}, heads...)
-	} else {
-		heads = heads[by : by+1]
-	}
-
-	var t screen.Table
-	for _, head := range slices.Concat(heads, []string{"plays.head_times", "plays.head_minutes", "plays.head_cut"}) {
-		t.Columns = append(t.Columns, screen.Column{Header: phrase.T(head)})
-	}
-
-	var total signage.Tally
-	names := map[signage.ScreenID]phrase.Text{"": {}} // a line about no single screen has no name to look up
-	for _, line := range lines {
-		if _, known := names[line.screen]; !known {
-			names[line.screen] = m.screenName(line.screen)
-		}
-		cells := builder.Map([]phrase.Text{itemName(line.label), names[line.screen], m.unitName(line.unit)}, phrase.TextCell)
-		if by == inDetail {
-			cells = append([]phrase.Cell{periodCell(line.period)}, cells...)
-		} else {
-			cells = cells[by : by+1]
-		}
-		t.Rows = append(t.Rows, slices.Concat(cells, tallyCells(line.Tally)))
-		total = total.Plus(line.Tally)
-	}
-	t.Total = append([]phrase.Cell{phrase.TextCell(phrase.T("plays.total"))}, tallyCells(total)...)
-	return t
-}
-
-func itemName(label string) phrase.Text {
-	if label == "" {
-		return phrase.T("plays.unnamed")
-	}
-	return phrase.Literal(label)
-}
-
-func periodCell(period string) phrase.Cell {
-	if day, err := time.Parse(time.DateOnly, period); err == nil {
-		return phrase.DateCell(phrase.Literal(period), day, "yyyy-mm-dd")
-	}
-	return phrase.TextCell(phrase.Literal(period))
-}
-
-// tallyCells returns the cells for the number of plays, their minutes, and the number that were cut
-// short.
-func tallyCells(t signage.Tally) []phrase.Cell {
-	const secondsPerTenth = 6 // of a minute
-	roundedTenths := (t.Seconds + secondsPerTenth/2) / secondsPerTenth
-	return []phrase.Cell{phrase.CountCell(t.Times), phrase.DecimalCell(roundedTenths, 1), phrase.CountCell(t.Cut)}
-}
-
 // playsPage shows the proof of play below its filters.
 func (pb *pageBuilder) playsPage() {
 	r := &pb.report
@@ -237,36 +83,40 @@ func (pb *pageBuilder) playsPage() {
 	}
 
 	pb.UseColumn(&pb.Page.Left)
-	t := pb.table(r.lines, r.by)
-	table := pb.Add(page.Block{Kind: page.Table, ID: "table", Filter: true, Empty: phrase.T("plays.none")})
-	for i, c := range t.Columns {
-		table.Columns = append(table.Columns, page.Column{Header: c.Header, Number: i > 0})
-	}
-
-	text := func(c phrase.Cell) phrase.Text { return phrase.Literal(i18n.Cell(pb.env.Lang, c)) }
-	// add appends a row of a name and three numbers. sum gives the values by which those three columns sort.
-	add := func(id string, cells []phrase.Cell, sum signage.Tally) {
-		row := page.Row{ID: id, Text: text(cells[0])}
-		for n, order := range []int{sum.Times, sum.Seconds, sum.Cut} {
-			row.Cells = append(row.Cells, page.Cell{Text: text(cells[n+1]), Order: int64(order)})
-		}
-		table.Rows = append(table.Rows, row)
-	}
-
-	if len(r.lines) > 0 {
-		add(page.TotalID, t.Total, signage.Tally{})
-	}
-	for i, l := range r.lines {
-		add(strconv.Itoa(i), t.Rows[i], l.Tally)
-	}
-
-	if r.from.IsZero() {
-		table.Empty = phrase.T("trace.line_wrong_date")
-	}
-
+	pb.Add(pb.playsBlock(*r))
 	pb.SmallPrint(phrase.T("plays.how"))
 	pb.HeaderButton(pb.saveButton(saveID, "plays.do_save", inDetail), firstKey)
 	pb.Page.Menu = []screen.Item{pb.saveButton("plays_sums", "plays.do_save_sums", r.by)}
+}
+
+// playsBlock returns the report's table for the page, with its total first.
+func (m *Model) playsBlock(r report) page.Block {
+	t := m.table(r.lines, r.by)
+	block := page.Block{Kind: page.Table, ID: "table", Filter: true, Empty: phrase.T("plays.none")}
+	if r.from.IsZero() {
+		block.Empty = phrase.T("trace.line_wrong_date")
+	}
+	for i, c := range t.Columns {
+		block.Columns = append(block.Columns, page.Column{Header: c.Header, Number: i > 0})
+	}
+
+	if len(r.lines) > 0 {
+		block.Rows = []page.Row{m.playsRow(page.TotalID, t.Total, signage.Tally{})}
+	}
+	for i, line := range r.lines {
+		block.Rows = append(block.Rows, m.playsRow(strconv.Itoa(i), t.Rows[i], line.Tally))
+	}
+	return block
+}
+
+// playsRow returns a row of a name and three numbers. sum gives the values by which those three sort.
+func (m *Model) playsRow(id string, cells []phrase.Cell, sum signage.Tally) page.Row {
+	texts := builder.Map(cells, func(c phrase.Cell) phrase.Text { return phrase.Literal(i18n.Cell(m.env.Lang, c)) })
+	return page.Row{ID: id, Text: texts[0], Cells: []page.Cell{
+		{Text: texts[1], Order: int64(sum.Times)},
+		{Text: texts[2], Order: int64(sum.Seconds)},
+		{Text: texts[3], Order: int64(sum.Cut)},
+	}}
 }
 
 // playFilters adds the controls for the period and the grouping. Typing into either date field
@@ -302,7 +152,7 @@ func (pb *pageBuilder) playFilters() {
 		r.by = by
 		pb.recount()
 	}
-	groupingName := func(by grouping) phrase.Text { return phrase.T(groupings[by]) }
+	groupingName := func(by grouping) phrase.Text { return phrase.T(by.heads()[0]) }
 	pb.Select("by", "plays.field_by", builder.OneOf(r.by, setGrouping, groupingName, byItem, byScreen, byUnit)).HalfWidth = true
 }
 

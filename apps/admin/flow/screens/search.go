@@ -89,10 +89,8 @@ func (m *Model) hasUnsavedForm() bool {
 // leaveForm goes back. If the form has unsaved changes, that takes a second press.
 func (m *Model) leaveForm() {
 	if m.hasUnsavedForm() {
-		isConfirmed := m.confirm(builder.BackID, phrase.T("screens.line_unsaved"))
-		if !isConfirmed {
-			return
-		}
+		m.onSecondPress(builder.BackID, phrase.T("screens.line_unsaved"), m.back)
+	} else {
+		m.back()
 	}
-	m.back()
 }

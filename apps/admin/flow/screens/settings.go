@@ -1,7 +1,6 @@
 package screens
 
 import (
-	"cmp"
 	"maps"
 	"reflect"
 	"slices"
@@ -11,9 +10,6 @@ import (
 
 	"okienko/apps/admin/flow/screenform"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
-	"okienko/internal/ui/page"
-	"okienko/internal/ui/viewdistance"
 	"okienko/office"
 	"okienko/office/signage"
 )
@@ -58,67 +54,8 @@ func (f settingsForm) hoursChanged() bool {
 	return f.mode == litOwnHours && !maps.Equal(f.days.typed, typedHours(f.Lit))
 }
 
-// sameID is the ID of the button that gives the same settings to all screens of the unit.
-const sameID = "same"
-
-// The steps that are offered, in percent.
-var (
-	brightnesses = []int{25, 50, 75, 100}
-	volumes      = []int{0, 35, 100}
-)
-
 // maxTagsLength limits the characters of all of a screen's tags together.
 const maxTagsLength = 100
-
-// nearest returns the step that is closest to a value.
-func nearest(steps []int, value int) int {
-	off := func(step int) int { return max(step-value, value-step) }
-	return slices.MinFunc(steps, func(a, b int) int { return off(a) - off(b) })
-}
-
-// settingsPage shows the form of a screen's settings.
-func (pb *pageBuilder) settingsPage() {
-	f := &pb.settings
-	percent := func(n int) phrase.Text { return phrase.Literal(strconv.Itoa(n) + "%") }
-	volume := func(n int) phrase.Text { return phrase.T("screens.volume." + strconv.Itoa(n)) }
-	whyNot := pb.refusalText(signage.SetScreen{Screen: pb.screen, Settings: f.Settings})
-	pb.Page.Subtitle = pb.screenName(pb.screen)
-	pb.Page.Focus = viewID
-
-	pb.viewChoice()
-	pb.boardFields()
-	pb.unitChoice(&f.Unit, pb.units())
-	pb.Warning(whyNot)
-
-	tags := pb.Field("tags", phrase.T("screens.field_tags"), f.tags, builder.Setter(&f.tags))
-	tags.Hint = phrase.T("screens.tags_how")
-	tags.Error = f.tagsError()
-
-	setBrightness := func(n int) { f.Brightness = n % 100 } // 100% is stored as zero
-	brightness := nearest(brightnesses, cmp.Or(f.Brightness, 100))
-	pb.Choice("brightness", "screens.field_brightness", builder.OneOf(brightness, setBrightness, percent, brightnesses...))
-	pb.Choice("volume", "screens.field_volume", builder.OneOf(nearest(volumes, f.Volume), builder.Setter(&f.Volume), volume, volumes...))
-	pb.variantChoice()
-	pb.Checkbox("high_contrast", "screens.do_contrast", f.Contrast, builder.Setter(&f.Contrast))
-	pb.Checkbox("still", "screens.do_still", f.Still, builder.Setter(&f.Still))
-
-	v, _ := pb.state.Screen(pb.screen)
-	pb.Add(viewdistance.Choice(cmp.Or(f.Distance, v.Panel.Distance)))
-	pb.On(viewdistance.ID, func(c page.Chose) { f.Distance = signage.Distances()[c.Option] })
-	pb.buildingChoice(v)
-
-	pb.UseRightColumn()
-	pb.litChoice()
-	pb.webCodeChoice()
-	pb.waitHereChoice()
-	pb.soundFields()
-
-	pb.FooterButton(pb.Back(pb.leaveForm), page.BackKey)
-	if len(pb.copyToUnitCommands(f.Settings)) > 0 {
-		pb.FooterButton(pb.buttonUnless(whyNot, sameID, "screens.do_same", func() { pb.saveSettings(forWholeUnit) }), secondKey)
-	}
-	pb.PrimaryButton(pb.buttonUnless(whyNot, nextID, "screens.do_save", func() { pb.saveSettings(forThisScreen) }), page.ForwardKey)
-}
 
 func (f settingsForm) tagsError() phrase.Text {
 	if utf8.RuneCountInString(f.tags) > maxTagsLength {
@@ -127,84 +64,72 @@ func (f settingsForm) tagsError() phrase.Text {
 	return phrase.Text{}
 }
 
-// variantChoice adds a drop-down in which the user ticks the variants of content, such as
-// languages, that the screen shows. At least one must stay ticked.
-func (pb *pageBuilder) variantChoice() {
-	f := &pb.settings
-	shows := func(v signage.Variant) bool { return len(f.Variants) == 0 || slices.Contains(f.Variants, v) }
-	toggle := func(v signage.Variant) {
-		// after lists the variants that are ticked once v is toggled.
-		after := slices.DeleteFunc(signage.Variants(), func(other signage.Variant) bool {
-			if other == v { // dropped if it was ticked
-				return shows(other)
-			}
-			return !shows(other)
-		})
-		switch len(after) {
-		case 0:
-			pb.nav.Warn(phrase.T("screens.line_one_variant"))
-		case len(signage.Variants()):
-			f.Variants = nil // an empty list means all
-		default:
-			f.Variants = after
-		}
-	}
-
-	options := builder.Map(signage.Variants(), func(v signage.Variant) builder.Option {
-		return builder.Option{
-			ID:     string(v),
-			Label:  phrase.T("editor.variant." + string(v)),
-			On:     shows(v),
-			Choose: func() { toggle(v) },
-		}
-	})
-	pb.Select("versions", "screens.field_versions", options).MultiSelect = true
+func (m *Model) openSettings(v signage.Screen) {
+	m.screen = v.ID
+	m.settings = formOf(v.Settings)
+	m.settings.boardForm = m.boardFormOf(v.ID)
+	m.nav.Open(atSettings)
 }
 
-// The arguments of saveSettings.
-const (
-	forThisScreen = false
-	forWholeUnit  = true
-)
-
-// saveSettings validates the form and sends its commands. Saving for the whole unit takes a second
-// press.
-func (m *Model) saveSettings(wholeUnit bool) {
-	f := &m.settings
-	settings := f.Settings // a copy, completed below from the typed fields
+// read returns the screen's settings with the typed tags and hours, and the errors in those hours.
+func (f settingsForm) read() (_ signage.Settings, errs fieldErrors) {
+	settings := f.Settings
 	settings.Tags = screenform.SplitList(f.tags)
-	f.days.errors = nil
 	if f.hoursChanged() {
 		settings.Lit = signage.Schedule{}
 		settings.WhenOpen = f.mode == litWhenOpen
 		if f.mode == litOwnHours {
-			settings.Lit, f.days.errors = readHours(f.days.typed)
+			settings.Lit, errs = readHours(f.days.typed)
 		}
 	}
+	return settings, errs
+}
 
-	setup, setupErrors := m.wantedSetup()
-	hallCommands, soundErrors := m.hallFormCommands()
-	f.fields.errors = setupErrors
-	f.sound.errors = soundErrors
-	if len(f.days.errors)+len(setupErrors)+len(soundErrors) > 0 || !f.tagsError().Empty() {
+// showSettingsErrors validates the form, and stores each error beside its field.
+func (m *Model) showSettingsErrors() {
+	f := &m.settings
+	_, f.days.errors = f.read()
+	_, f.fields.errors = m.wantedSetup()
+	_, f.sound.errors = m.hallFormCommands()
+}
+
+func (f settingsForm) hasErrors() bool {
+	return len(f.days.errors)+len(f.fields.errors)+len(f.sound.errors) > 0 || !f.tagsError().Empty()
+}
+
+func (m *Model) saveForThisScreen() {
+	m.showSettingsErrors()
+	if !m.settings.hasErrors() {
+		m.sendSettings(nil)
+	}
+}
+
+// saveForWholeUnit also gives the settings to the unit's other screens, which takes a second press.
+func (m *Model) saveForWholeUnit() {
+	m.showSettingsErrors()
+	if m.settings.hasErrors() {
 		return
 	}
 
-	commands := []office.Command{signage.SetScreen{Screen: m.screen, Settings: settings}}
-	if wholeUnit {
-		commands = append(commands, m.copyToUnitCommands(settings)...)
-		isConfirmed := m.confirm(sameID, phrase.T("screens.line_same_sure", "Number", strconv.Itoa(len(commands))))
-		if !isConfirmed {
-			return
-		}
-	}
+	settings, _ := m.settings.read()
+	copies := m.copyToUnitCommands(settings)
+	prompt := phrase.T("screens.line_same_sure", "Number", strconv.Itoa(1+len(copies)))
+	m.onSecondPress(sameID, prompt, func() { m.sendSettings(copies) })
+}
 
-	saving := job{notice: phrase.T("screens.line_saved"), form: *f}
-	if setup != f.reported {
+// sendSettings sends the commands of a valid form, with copies for other screens. A changed setup goes to
+// the display once the office has accepted them.
+func (m *Model) sendSettings(copies []office.Command) {
+	f := m.settings
+	settings, _ := f.read()
+	hallCommands, _ := m.hallFormCommands()
+	own := []office.Command{signage.SetScreen{Screen: m.screen, Settings: settings}}
+
+	saving := job{notice: phrase.T("screens.line_saved"), settings: &f}
+	if setup, _ := m.wantedSetup(); setup != f.reported {
 		saving.setup = setup
 	}
-	commands = append(commands, hallCommands...)
-	m.request(m.nav.Send(saving, commands...)...)
+	m.request(m.nav.Send(saving, slices.Concat(own, copies, hallCommands)...)...)
 }
 
 // copyToUnitCommands returns the commands that give settings to the other screens of their unit.

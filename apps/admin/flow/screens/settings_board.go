@@ -2,14 +2,11 @@ package screens
 
 import (
 	"cmp"
-	"encoding/json"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
 
-	"okienko/apps/admin/flow/computers"
-	"okienko/internal/status/remote"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
@@ -73,6 +70,13 @@ func inchesText(tenths int) string {
 	return strconv.FormatFloat(float64(tenths)/10, 'f', -1, 64)
 }
 
+// parseInches reads a diagonal such as 21,5" into tenths of an inch.
+func parseInches(text string) (tenths int, ok bool) {
+	const minInches, maxInches = 5, 150
+	inches, err := strconv.ParseFloat(strings.ReplaceAll(strings.Trim(text, ` "`), ",", "."), 64)
+	return int(math.Round(inches * 10)), err == nil && minInches <= inches && inches <= maxInches
+}
+
 // boardFormOf returns the form for a display's reported setup, or a zero form if it has reported
 // none.
 func (m *Model) boardFormOf(id signage.ScreenID) boardForm {
@@ -120,7 +124,6 @@ func (m *Model) canSetUp() bool { return m.settings.reported.Machine != "" }
 // wantedSetup returns the setup that the form would give the display, and the errors of its fields.
 // If the setup cannot be changed remotely, it returns the reported one.
 func (m *Model) wantedSetup() (machines.Setup, fieldErrors) {
-	const minInches, maxInches = 5, 150
 	f := m.settings
 	setup := m.settings.reported
 	errs := fieldErrors{}
@@ -154,10 +157,8 @@ func (m *Model) wantedSetup() (machines.Setup, fieldErrors) {
 	}
 
 	if text := f.fields.typed[inchesID]; text != inchesText(setup.Diagonal) {
-		// A decimal comma and the inch sign are accepted, as in 21,5".
-		inches, err := strconv.ParseFloat(strings.ReplaceAll(strings.Trim(text, ` "`), ",", "."), 64)
-		if err == nil && minInches <= inches && inches <= maxInches {
-			setup.Diagonal = int(math.Round(inches * 10)) // in tenths of an inch
+		if tenths, ok := parseInches(text); ok {
+			setup.Diagonal = tenths
 		} else {
 			errs[inchesID] = phrase.T("settings.line_inches")
 		}
@@ -205,32 +206,5 @@ func (pb *pageBuilder) boardFields() {
 	pb.field(&f.fields, inchesID, "settings.field_inches").Off = isOff
 	if isOff {
 		pb.Add(page.Block{Kind: page.SecondaryText, ID: "needs_running", Text: phrase.T("displayform.needs_running")})
-	}
-}
-
-// orderSetup sends a new setup to a display. It is called once the office has saved the other
-// settings.
-func (m *Model) orderSetup(v machines.Setup) {
-	d := m.display(signage.ScreenID(v.Machine))
-	if !d.IsRunning {
-		m.nav.Warn(phrase.T("displayform.line_silent"))
-		return
-	}
-
-	text, _ := json.Marshal(v) // strings and numbers cannot fail
-	m.nav.Inform(phrase.T("sending.running"))
-	order := remote.Order{Machine: v.Machine, Program: d.Status.Program, Action: remote.SetUpDisplay, Text: string(text)}
-	m.request(computers.Order{Order: order, Via: d.Status.Member})
-}
-
-// onSetupOrdered reports whether a display has accepted its new setup.
-func (m *Model) onSetupOrdered(o computers.Ordered) {
-	switch o.Reason {
-	case "":
-		m.nav.Inform(phrase.T("screens.line_saved"))
-	case "refusal.failed":
-		m.nav.Warn(phrase.T("displayform.line_refused"))
-	default:
-		m.nav.Warn(phrase.T("displayform.line_silent"))
 	}
 }

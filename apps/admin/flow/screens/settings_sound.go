@@ -2,19 +2,15 @@ package screens
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strconv"
 
-	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/screenform"
-	"okienko/internal/status/remote"
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/office"
-	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -156,7 +152,7 @@ func (pb *pageBuilder) soundTestButton() {
 		switch {
 		case len(errs) > 0: // The fields show the errors.
 		case len(commands) > 0:
-			pb.request(pb.nav.Send(job{form: test}, commands...)...)
+			pb.request(pb.nav.Send(job{soundTest: &test}, commands...)...)
 		default:
 			pb.orderSoundTest(test)
 		}
@@ -164,33 +160,4 @@ func (pb *pageBuilder) soundTestButton() {
 	hasUnsavedHall := pb.settings.reported.Hall != "" && string(pb.settings.hall) != pb.settings.reported.Hall
 	b.Off = hasUnsavedHall
 	pb.Actions("sound_trial", b)
-}
-
-// soundTest identifies the display that is to play a test call, and the sound fields that were
-// saved for the test.
-type soundTest struct {
-	screen signage.ScreenID
-	typed  page.Fields
-}
-
-// orderSoundTest asks a display to play a test call.
-func (m *Model) orderSoundTest(t soundTest) {
-	if m.screen == t.screen && maps.Equal(t.typed, m.settings.sound.typed) {
-		m.settings.sound = form{} // all that was typed is saved now
-	}
-
-	s := m.display(t.screen).Status
-	m.awaitedSoundTest = t.screen
-	m.nav.Inform(phrase.T("sending.running"))
-	order := remote.Order{Machine: machines.ID(t.screen), Program: s.Program, Action: remote.Test}
-	m.request(computers.Order{Order: order, Via: s.Member})
-}
-
-func (m *Model) onSoundTestOrdered(o computers.Ordered) {
-	m.awaitedSoundTest = ""
-	if o.Reason != "" {
-		m.nav.Warn(phrase.T(o.Reason))
-		return
-	}
-	m.nav.Inform(phrase.T("check.line_tested.hall"))
 }

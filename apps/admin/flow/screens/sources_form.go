@@ -78,7 +78,7 @@ func (pb *pageBuilder) sourcePage() {
 	pb.PrimaryButton(pb.buttonUnless(why, nextID, "screens.do_save", func() {
 		c, ok := f.Save()
 		if ok {
-			pb.request(pb.nav.Send(job{notice: phrase.T("screens.line_source_saved"), form: *f}, c)...)
+			pb.request(pb.nav.Send(job{notice: phrase.T("screens.line_source_saved"), source: new(*f)}, c)...)
 		}
 	}), page.ForwardKey)
 }

@@ -110,21 +110,46 @@ func (m Model) refresh() (Model, []Intent) {
 	return m.count()
 }
 
-// needsCount reports whether a new request is due. A changed selection needs one at once. A
-// failure, missing days, or changes in an unfinished period need one after refreshInterval.
-func (m Model) needsCount() bool {
-	isDue := m.env.Now < m.lastRequest.at || m.env.Now >= m.lastRequest.at.Add(refreshInterval)
-	switch {
-	case m.lastRequest.Queries[detail] != m.query:
-		return true
-	case m.isCounting:
-		return false
-	case m.failure != "":
-		return isDue
-	case m.shown == nil:
-		return true
+// countState says how the figures relate to the user's selection.
+type countState int
+
+const (
+	countMissing    countState = iota // nothing has been asked for this selection
+	countAwaited                      // a member is counting
+	countFailed                       // the member could not be asked, or refused
+	countIncomplete                   // the figures lack days, or their period has gone on since
+	countFinal
+)
+
+func (m Model) countState() countState {
+	if m.lastRequest.Queries[detail] != m.query {
+		return countMissing
 	}
-	return isDue && (m.shown.lacksDays() || m.isStale && m.shown.isUnfinished)
+	if m.isCounting {
+		return countAwaited
+	}
+	if m.failure != "" {
+		return countFailed
+	}
+	if m.shown == nil { // they were discarded, as when another person signed in
+		return countMissing
+	}
+	if m.shown.lacksDays() || m.isStale && m.shown.isUnfinished {
+		return countIncomplete
+	}
+	return countFinal
+}
+
+// needsCount reports whether a new request is due.
+func (m Model) needsCount() bool {
+	switch m.countState() {
+	case countMissing:
+		return true
+	case countFailed, countIncomplete:
+		clockWentBack := m.env.Now < m.lastRequest.at
+		return clockWentBack || m.env.Now >= m.lastRequest.at.Add(refreshInterval)
+	}
+	return false
 }
 
 // lacksDays reports whether the member could not read some days of either period.

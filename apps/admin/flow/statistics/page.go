@@ -2,7 +2,6 @@ package statistics
 
 import (
 	"math"
-	"slices"
 
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/i18n"
@@ -12,6 +11,10 @@ import (
 	"okienko/internal/ui/refusal"
 	"okienko/internal/ui/screen"
 )
+
+// This file draws the frame of the statistics: the tabs, the buttons that export, the filters and the notes,
+// and below them the summary or a topic. m.query is what the user has selected. m.shown holds the last
+// figures that arrived, which may still be those of an earlier selection.
 
 // Page describes what the section shows.
 func (m Model) Page(w section.Env) page.Page {
@@ -177,159 +180,4 @@ func (pb *pageBuilder) addSummary() {
 	ranking.Total = nil // it is on the cards
 	pb.UseColumn(&pb.Page.Bottom)
 	pb.Add(pb.tableBlock(pb.topic, ranking))
-}
-
-func (pb *pageBuilder) addHeatMap(id string, t screen.Table) {
-	pb.Add(page.Block{Kind: page.HeatMap, ID: id, Text: t.Title, Hint: t.Note, Sheet: page.SheetData{
-		Headers: builder.Map(t.Columns, func(c screen.Column) phrase.Text { return c.Header }),
-		Rows:    builder.Map(t.Rows, func(row []phrase.Cell) page.SheetRow { return page.SheetRow{Cells: row} }),
-	}})
-}
-
-// addTopic adds the table and the chart of the current topic, and of the topics that share its tab.
-func (pb *pageBuilder) addTopic() {
-	tab := pb.topic
-	outcomes, _ := findTopic(outcomeID)
-	hasOutcomes := tab.id == peopleID && pb.hasData(outcomes)
-	if hasOutcomes {
-		tab.columns = slices.Concat(tab.columns, outcomes.columns)
-	}
-
-	table := pb.withShortNames().tableOf(tab)
-	pb.Page.LeftShare = 0.66
-	pb.Add(pb.tableBlock(tab, table))
-
-	switch pb.topic.id {
-	case servingID:
-		for _, note := range append(pb.timedFromCall(), pb.notTimed()...) {
-			pb.SmallPrint(note)
-		}
-	case desksID:
-		for _, note := range pb.notTimed() {
-			pb.SmallPrint(note)
-		}
-	}
-
-	if !hasOutcomes { // with the outcomes the table needs the whole width, so the chart goes below it
-		pb.UseRightColumn()
-	}
-	pb.addChart("chart", tab, table)
-	if tab.id == waitingID {
-		queue, _ := findTopic(queueID)
-		pb.addChart("chart_"+queueID, queue, pb.tableOf(queue))
-		if t := pb.waitMap(); len(t.Rows) > 0 {
-			pb.UseColumn(&pb.Page.Bottom)
-			pb.addHeatMap("wait_heat", t)
-		}
-		pb.addRareTopics()
-	}
-}
-
-func (pb *pageBuilder) addChart(id string, of topic, t screen.Table) {
-	if len(t.Chart.Labels) > 0 {
-		pb.Add(page.Block{Kind: page.Chart, ID: id, Text: phrase.T("figures.chart." + of.id), Chart: t.Chart})
-	}
-}
-
-// rareID is the ID of the fold that holds the least used figures.
-const rareID = "rare"
-
-// addRareTopics adds the fold of the least used figures below the waiting times.
-func (pb *pageBuilder) addRareTopics() {
-	var rare []topic
-	for _, id := range []string{fairID, estimateID, queueID} {
-		if t, _ := findTopic(id); pb.hasData(t) {
-			rare = append(rare, t)
-		}
-	}
-	if rare == nil {
-		return
-	}
-
-	pb.UseColumn(&pb.Page.Bottom)
-	pb.Add(page.Block{Kind: page.Fold, ID: rareID, Text: phrase.T("figures.rare"), On: pb.showsRare})
-	pb.On(rareID, func(page.Pressed) { pb.showsRare = !pb.showsRare })
-	if !pb.showsRare {
-		return
-	}
-
-	for _, rareTopic := range rare {
-		t := pb.withShortNames().tableOf(rareTopic)
-		table := pb.tableBlock(rareTopic, t)
-		table.FullHeight, table.Filter = true, false
-		pb.Heading(rareTopic.name())
-		pb.Add(table)
-		switch rareTopic.id {
-		case fairID:
-			pb.addOvertakings()
-		case estimateID:
-			pb.addChart("chart_"+estimateID, rareTopic, t)
-		}
-		if rareTopic.id == pb.soughtRare {
-			pb.Page.Focus = table.ID
-		}
-	}
-}
-
-func (pb *pageBuilder) addOvertakings() {
-	pb.Heading(phrase.T("figures.fair_lead"))
-	all := pb.overtakings()
-	if all == nil {
-		pb.Body(phrase.T("figures.fair_nobody"))
-	}
-	for _, text := range all {
-		pb.Body(text)
-	}
-}
-
-// heading returns a column's header with its unit.
-func (m Model) heading(c screen.Column) phrase.Text {
-	if c.Unit.Empty() {
-		return c.Header
-	}
-	return phrase.Literal(m.localize(c.Header) + " (" + m.localize(c.Unit) + ")")
-}
-
-// minRowsForFilter is the number of rows from which a topic's table has a filter.
-const minRowsForFilter = 16
-
-// tableBlock returns a table for the screen, with its total first.
-func (m Model) tableBlock(of topic, t screen.Table) page.Block {
-	b := page.Block{
-		Kind:       page.Table,
-		ID:         "table_" + of.id,
-		HidesLabel: true,
-		Text:       t.Title,
-		Filter:     of.columns != nil && len(t.Rows) >= minRowsForFilter,
-	}
-	for i, c := range t.Columns {
-		b.Columns = append(b.Columns, page.Column{Header: m.heading(c), Number: i > 0})
-	}
-
-	add := func(id string, tone page.Tone, cells []phrase.Cell) {
-		row := page.Row{
-			ID:    id,
-			Text:  cells[0].Text,
-			Order: int64(24 * 60 * cells[0].Days), // a date or time sorts by its value in minutes
-			Cells: make([]page.Cell, 0, len(cells)-1),
-		}
-		for i, c := range cells[1:] {
-			cell := page.Cell{Text: phrase.Literal(i18n.Cell(m.env.Lang, c)), Order: int64(c.Number), Tone: tone}
-			if c.Kind == phrase.KindEmpty { // a missing figure sorts below every number
-				cell.Order, cell.Tone = math.MinInt32, page.Dim
-			} else if t.Columns[i+1].Signed {
-				cell.Text = phrase.Literal(m.signed(c))
-			}
-			row.Cells = append(row.Cells, cell)
-		}
-		b.Rows = append(b.Rows, row)
-	}
-
-	if t.Total != nil {
-		add(page.TotalID, page.Strong, t.Total)
-	}
-	for _, row := range t.Rows {
-		add("", page.Plain, row)
-	}
-	return b
 }

@@ -82,57 +82,10 @@ func (m Model) support() []screen.Table {
 	return []screen.Table{t}
 }
 
-// coverage names the business days that the figures cover. It returns false if that goes without
-// saying: the period is short and the records begin before it.
-func (m Model) coverage() (_ string, matters bool) {
-	p := periodOf(m.shown.Queries[parts])
-	days := m.daysIn(p)
-	if len(days) == 0 || p.days() <= maxChartDays && m.businessDays[0] <= p.from.String() {
-		return "", false
-	}
-	worked := period{dateOf(days[0]), dateOf(days[len(days)-1])}
-	return m.localize(phrase.Plural("figures.days_worked", len(days), "Period", worked.dates())), true
-}
-
-// periodText names the period in a report's heading.
-func (m Model) periodText() phrase.Text {
-	name := periodOf(m.shown.Queries[parts]).text()
-	if days, matters := m.coverage(); matters {
-		return phrase.Literal(m.localize(name) + " (" + days + ")")
-	}
-	return name
-}
-
 func (m Model) capitalized(t phrase.Text) phrase.Text {
 	text := m.localize(t)
 	first, size := utf8.DecodeRuneInString(text)
 	return phrase.Literal(string(unicode.ToUpper(first)) + text[size:])
-}
-
-// warnings says why the figures are not final.
-func (m Model) warnings() []phrase.Text {
-	if !m.shown.isUnfinished {
-		return append(m.gaps(), m.erasedNamesNote()...)
-	}
-	return append(append(m.gaps(), m.erasedNamesNote()...), m.asOf())
-}
-
-// asOf says when the figures of an unfinished period were counted.
-func (m Model) asOf() phrase.Text {
-	key := "figures.unfinished"
-	at := m.shown.at.Time().In(m.env.Zone)
-	if periodOf(m.shown.Queries[detail]).months() == 1 {
-		key = "figures.unfinished_month"
-	}
-	return phrase.T(key, "Date", i18n.DayOfMonth(m.env.Lang, at), "Time", phrase.Clock(at))
-}
-
-// gaps says how many days could not be read, if any.
-func (m Model) gaps() []phrase.Text {
-	if n := m.shown.reports[detail].Missing; n > 0 {
-		return []phrase.Text{phrase.Plural("figures.missing", n)}
-	}
-	return nil
 }
 
 // cards returns the headline measures, each with its change from the earlier period.
@@ -221,63 +174,6 @@ func (m Model) timeline() screen.Table {
 	t.Chart.Labels = labels
 	t.Chart.Series[0].Values = values
 	return t
-}
-
-// heatMap returns the heat map of how many people joined a queue in each hour of an average Monday,
-// Tuesday and so on. It spans the hours in which anybody came.
-func (m Model) heatMap() screen.Table {
-	t := screen.Table{
-		Title:   phrase.T("figures.heat"),
-		Note:    phrase.T("figures.heat_note"),
-		Columns: []screen.Column{{}},
-	}
-	r := &m.shown.reports[parts]
-	first, last := 24, -1
-	busiest := 0
-	for _, d := range r.Week {
-		for hour, n := range d.Visits {
-			if n > 0 {
-				first, last = min(first, hour), max(last, hour)
-				busiest = max(busiest, n/d.Days)
-			}
-		}
-	}
-	if last < 0 {
-		return t
-	}
-
-	for hour := first; hour <= last; hour++ {
-		t.Columns = append(t.Columns, screen.Column{Header: phrase.Literal(timeOfDay(60 * hour))})
-	}
-	at := m.shown.at.Time().In(m.env.Zone)
-	showsTenths := busiest < 10 && r.Days > len(r.Week) // the averages are small, and of several days
-	for _, d := range r.Week {
-		row := []phrase.Cell{phrase.TextCell(phrase.Literal(i18n.Weekday(m.env.Lang, d.Day)))}
-		// A cell is the visits per hour: the sum of visits divided by how long that hour was observed on
-		// all d.Days days. If today is one of those days, the part of the hour that is still to come is
-		// taken off. At 10:20, that is 40 minutes of the hour from 10, and all 60 of each later hour.
-		for hour := first; hour <= last; hour++ {
-			minutes := 60 * d.Days
-			if r.Today && d.Day == at.Weekday() && d.Days > 1 {
-				minutes -= min(60, max(0, 60*(hour+1-at.Hour())-at.Minute()))
-			}
-			row = append(row, average(60*d.Visits[hour], minutes, showsTenths))
-		}
-		t.Rows = append(t.Rows, row)
-	}
-	return t
-}
-
-// average returns the cell of sum/n, with one decimal place if tenths is set. A zero sum gives an
-// empty cell.
-func average(sum, n int, tenths bool) phrase.Cell {
-	switch {
-	case sum == 0:
-		return phrase.Cell{}
-	case tenths:
-		return phrase.DecimalCell(round(10*sum, n), 1)
-	}
-	return phrase.CountCell(round(sum, n))
 }
 
 // ranking returns the departments or services that served most people. The argument which is the

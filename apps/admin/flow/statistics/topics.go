@@ -2,7 +2,6 @@ package statistics
 
 import (
 	"slices"
-	"strconv"
 
 	"okienko/apps/admin/flow/audit"
 	"okienko/internal/text/calendartext"
@@ -193,22 +192,4 @@ func (m Model) overtakings() (all []phrase.Text) {
 		}
 	}
 	return all
-}
-
-// timedFromCall says how many of the serving times include the way to the desk, if any do.
-func (m Model) timedFromCall() []phrase.Text {
-	all := &m.shown.reports[detail].All
-	if all.FromCall == 0 {
-		return nil
-	}
-	return []phrase.Text{phrase.T("figures.from_call_note", "Some", strconv.Itoa(all.FromCall), "All", strconv.Itoa(all.Serving.Count))}
-}
-
-// notTimed says how many visits were not timed, if there are any.
-func (m Model) notTimed() []phrase.Text {
-	all := &m.shown.reports[detail].All
-	if all.Flagged == 0 {
-		return nil
-	}
-	return []phrase.Text{phrase.T("figures.untimed_note", "Some", strconv.Itoa(all.Flagged), "All", strconv.Itoa(all.Visits))}
 }
