@@ -1,6 +1,9 @@
 package overview
 
-import "okienko/apps/admin/flow/nav"
+import (
+	"okienko/apps/admin/flow/nav"
+	"okienko/internal/ui/page"
+)
 
 // A confirmed action is sent to the office as a job, and the answer arrives later. m.nav keeps the one
 // job that is on its way, and shows the notice if it fails. This file sends jobs, and handles success.
@@ -44,6 +47,6 @@ func (m Model) onOutcome(o nav.Outcome[job]) Model {
 	}
 
 	m.last = newLastAction(o.Job.decision, m.now)
-	m.nav.Inform(o.Job.done)
+	m.nav.SetNoticeAbout(lastActionTopic, page.StatusLine{Text: o.Job.done})
 	return m.dropStaleUndo()
 }

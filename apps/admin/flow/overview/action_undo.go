@@ -2,9 +2,9 @@ package overview
 
 import (
 	"cmp"
-	"reflect"
 	"time"
 
+	"okienko/apps/admin/flow/nav"
 	"okienko/internal/text/phrase"
 	"okienko/office/queue"
 )
@@ -15,6 +15,9 @@ import (
 
 // defaultUndoPeriod is how long an action can be undone. After that, others may be relying on it.
 const defaultUndoPeriod = 2 * time.Minute
+
+// lastActionTopic marks the notice that reports the last action.
+const lastActionTopic nav.Topic = "last_action"
 
 // lastAction is the newest decision that the office has accepted. The zero value stands for none.
 type lastAction struct {
@@ -64,16 +67,9 @@ func (m Model) dropStaleUndo() Model {
 		return m
 	}
 
-	if m.reportsLastAction() {
-		m.nav.ClearNotice()
-	}
+	m.nav.ClearNoticeAbout(lastActionTopic)
 	m.last = lastAction{}
 	return m
-}
-
-// reportsLastAction reports whether the status line still has the notice of the last action.
-func (m Model) reportsLastAction() bool {
-	return reflect.DeepEqual(m.nav.StatusLine().Text, m.last.done)
 }
 
 func (m Model) canUndo() bool {
@@ -91,7 +87,7 @@ func (pb *pageBuilder) addUndoButton() {
 	undo := pb.Button("undo", phrase.T("now.do_undo"), func() { pb.sendAtOnce(pb.last.reversed()) })
 	undo.Glyph = "undo"
 	undo.Value = undoKey
-	if pb.reportsLastAction() {
+	if pb.nav.HasNoticeAbout(lastActionTopic) {
 		pb.Page.Line.Action = undo
 	} else {
 		pb.Page.Menu = append(pb.Page.Menu, undo)
