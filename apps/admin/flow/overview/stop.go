@@ -46,21 +46,21 @@ func (m Model) decisionToStop(r stopRequest, kind stopKind) decision {
 	}
 
 	d.effects = slices.Insert(d.effects, 0, m.stopHeadline(r))
-	d.done = m.textAbout(r.services, "now.done.stop", "now.done.shut")
-	d.undone = m.textAbout(r.services, "now.done.resume", "now.done.reopen")
+	d.done = m.textAbout(r.services, stoppedText)
+	d.undone = m.textAbout(r.services, resumedText)
 	return d
 }
 
 func (m Model) stopHeadline(r stopRequest) phrase.Text {
 	switch r.duration {
 	case noDuration:
-		return m.textAbout(r.services, "now.effect.stop_ask", "now.effect.shut_ask")
+		return m.textAbout(r.services, setText{"now.effect.stop_ask", "now.effect.stop_ask_several", "now.effect.shut_ask"})
 	case unknownDuration:
-		return m.textAbout(r.services, "now.effect.stop_no_end", "now.effect.shut_no_end")
+		return m.textAbout(r.services, setText{"now.effect.stop_no_end", "now.effect.stop_no_end_several", "now.effect.shut_no_end"})
 	case restOfDay:
-		return m.textAbout(r.services, "now.effect.stop", "now.effect.shut")
+		return m.textAbout(r.services, setText{"now.effect.stop", "now.effect.stop_several", "now.effect.shut"})
 	}
-	return m.textAbout(r.services, "now.effect.stop_until", "now.effect.shut_until", "Time", m.clock(r.until))
+	return m.textAbout(r.services, setText{"now.effect.stop_until", "now.effect.stop_until_several", "now.effect.shut_until"}, "Time", m.clock(r.until))
 }
 
 // stopEffects says what a stop means for those who wait, for other departments' help, and for the desks.

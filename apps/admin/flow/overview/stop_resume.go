@@ -102,9 +102,9 @@ func (pb *pageBuilder) addResumeFields() {
 func (m Model) resumeDecision() decision {
 	services := m.servicesOf(m.form.services)
 	d := decision{
-		effects: []phrase.Text{m.textAbout(services, "now.effect.resume", "now.effect.reopen")},
-		done:    m.textAbout(services, "now.done.resume", "now.done.reopen"),
-		undone:  m.textAbout(services, "now.done.stop", "now.done.shut"),
+		effects: []phrase.Text{m.textAbout(services, setText{"now.effect.resume", "now.effect.resume_several", "now.effect.reopen"})},
+		done:    m.textAbout(services, resumedText),
+		undone:  m.textAbout(services, stoppedText),
 	}
 
 	var stopped []plan.ServiceID

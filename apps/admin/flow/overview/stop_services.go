@@ -77,18 +77,27 @@ func countWaiting(s *queue.State, services ...plan.ServiceID) (n int) {
 	return n
 }
 
-// textAbout returns a text that names the set: the text departmentKey for a whole department, and
-// otherwise the text serviceKey, which has a variant "_several". args are further values of the text.
-func (m Model) textAbout(set serviceSet, serviceKey, departmentKey string, args ...string) phrase.Text {
+// setText has the catalogue keys of one text about a [serviceSet], for each way of naming the set.
+type setText struct{ service, services, department string }
+
+// The notices of a stop and of resuming. Each also reports the undoing of the other.
+var (
+	stoppedText = setText{"now.done.stop", "now.done.stop_several", "now.done.shut"}
+	resumedText = setText{"now.done.resume", "now.done.resume_several", "now.done.reopen"}
+)
+
+// textAbout returns a text that names the set. args are further values of the text.
+func (m Model) textAbout(set serviceSet, text setText, args ...string) phrase.Text {
 	if set.isWhole {
-		return phrase.T(departmentKey, append(args, "Department", m.shortNameOf(set.department))...)
+		return phrase.T(text.department, append(args, "Department", m.shortNameOf(set.department))...)
 	}
 
+	key := text.service
 	if len(set.ids) > 1 {
-		serviceKey += "_several"
+		key = text.services
 	}
 	names := strings.Join(builder.Map(set.ids, m.serviceName), "; ")
-	return phrase.T(serviceKey, append(args, "Service", names)...)
+	return phrase.T(key, append(args, "Service", names)...)
 }
 
 // addServiceChoice adds the field in which some of the offered services are ticked, if there is a choice.
