@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"time"
 
 	"okienko/examples/morning/town"
@@ -49,43 +50,88 @@ func runHeadless(ctx context.Context, folder, lang string) error {
 }
 
 // morning is the example office without a visitor, with a virtual screen for each window. Its
-// methods are the scenes, which play runs in order. The town is paused until killLeader, so that no
-// colleague's call comes between a key press and its picture.
+// methods are the scenes. The town is paused until the last scene, so that no colleague's call comes
+// between a key press and its picture.
 type morning struct {
 	*example
 	kiosk, desk, hall, manager *lab.Display
 	ticket                     queue.Ticket // taken at the kiosk
 }
 
+// A scene is a step of the morning, with the line that announces it.
+type scene struct {
+	what string
+	do   func(context.Context) error
+}
+
+// A thread is a list of scenes that follow each other.
+type thread []scene
+
+// play plays the morning in acts. Most of the time a window waits for a person's pace, so the threads
+// of an act run side by side. Two threads of one act must not use the same screen.
 func (m *morning) play(ctx context.Context) error {
 	if err := m.open(ctx); err != nil {
 		return err
 	}
 
-	for _, step := range []struct {
-		what string
-		do   func(context.Context) error
-	}{
-		{"Starting four windows", m.start},
-		{"You take desk 3", m.signIn},
-		{"A resident takes a ticket", m.takeTicket},
-		{"The resident follows it on the web", m.saveTicketPage},
-		{"You call", m.callNext},
-		{"Nothing needs the manager's attention", m.showNoWarning},
-		{"A long queue gets advice and a time to come back", m.showAdvice},
-		{"The manager looks at the morning and the month", m.showManagerPages},
-		{"You serve and finish", m.finishVisit},
-		{"A week of content is published", m.showPublished},
-		{"The screens of four units", m.showUnitScreens},
-		{"The leader loses its power, and the office goes on", m.killLeader},
-		{"The kiosk in each language, with contrast and large letters", m.showKioskModes},
-	} {
-		fmt.Println(step.what)
-		if err := step.do(ctx); err != nil {
-			return fmt.Errorf("%s: %w", step.what, err)
+	acts := [][]thread{
+		{
+			{{"Starting four windows", m.start}},
+			{{"Starting the web pages", m.openWeb}},
+		},
+		{
+			{{"A resident takes a ticket", m.takeTicket}},
+			{{"You take desk 3", m.signIn}},
+			{{"Nothing needs the manager's attention", m.showNoWarning}},
+		},
+		{
+			{
+				{"The resident follows the ticket on the web", m.saveTicketPage},
+				{"You call", m.callNext},
+				{"You serve and finish", m.finishVisit},
+				{"A week of content is published", m.publishWeek},
+			},
+			{{"A long queue gets a time to come back", m.showComeBack}},
+			{{"The manager looks at the morning and the month", m.showManagerPages}},
+		},
+		{
+			{{"The screens of four units, and the hall", m.showScreens}},
+			{
+				{"The leader loses its power, and the office goes on", m.killLeader},
+				{"The kiosk in each language, with contrast and large letters", m.showKioskModes},
+			},
+		},
+		{
+			{{"The clerks keep calling", m.awaitColleaguesCall}},
+		},
+	}
+	for _, act := range acts {
+		if err := playTogether(ctx, act); err != nil {
+			return err
 		}
 	}
 	return nil
+}
+
+// playTogether plays threads side by side. The first failure stops the others, and is returned.
+func playTogether(ctx context.Context, threads []thread) error {
+	ctx, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+
+	var playing sync.WaitGroup
+	for _, scenes := range threads {
+		playing.Go(func() {
+			for _, s := range scenes {
+				fmt.Println(s.what)
+				if err := s.do(ctx); err != nil {
+					stop(fmt.Errorf("%s: %w", s.what, err))
+					return
+				}
+			}
+		})
+	}
+	playing.Wait()
+	return context.Cause(ctx)
 }
 
 // start opens the four windows, each on its own virtual screen and all with virtual sound.
@@ -117,7 +163,7 @@ func (m *morning) start(ctx context.Context) error {
 			return err
 		}
 	}
-	return m.captureText(ctx, m.kiosk, "kiosk-start", "kiosk.question")
+	return nil
 }
 
 // captureText waits until a screen shows the catalogue's text for key, and saves its picture under
@@ -154,6 +200,9 @@ func (m *morning) pressAndCapture(ctx context.Context, key, name string, done fu
 }
 
 func (m *morning) takeTicket(ctx context.Context) (err error) {
+	if err := m.captureText(ctx, m.kiosk, "kiosk-start", "kiosk.question"); err != nil {
+		return err
+	}
 	m.ticket, err = m.Resident(m.kiosk).Take(ctx, "identity-card")
 	if err != nil {
 		return err
@@ -177,10 +226,6 @@ func (m *morning) takeTicket(ctx context.Context) (err error) {
 
 // saveTicketPage saves the web page to which the ticket's QR code leads.
 func (m *morning) saveTicketPage(ctx context.Context) error {
-	if err := m.openWeb(ctx); err != nil {
-		return err
-	}
-
 	address, err := readTicketAddress(filepath.Join(m.Dir, ticketPicture))
 	if err != nil {
 		return err
@@ -264,7 +309,7 @@ func (m *morning) showNoWarning(ctx context.Context) error {
 
 func (m *morning) showManagerPages(ctx context.Context) error {
 	for _, tab := range []struct{ key, name, shows string }{
-		{"F3", "manager-now", "now.head.who"},
+		{"F3", "manager-now", "advice.do.why"},
 		{"F4", "manager-figures", "figures.topic.summary"},
 		{"F6", "manager-computers", "admin.do_add"},
 	} {
@@ -278,16 +323,8 @@ func (m *morning) showManagerPages(ctx context.Context) error {
 	return nil
 }
 
-// showAdvice takes pictures of what the busy department's long queue causes: advice in Management,
-// and the kiosk's offer of a time to come back.
-func (m *morning) showAdvice(ctx context.Context) error {
-	if err := m.manager.Key(ctx, "F3"); err != nil {
-		return err
-	}
-	if err := m.captureText(ctx, m.manager, "manager-advice", "advice.do.why"); err != nil {
-		return err
-	}
-
+// showComeBack takes a picture of the kiosk's offer of a time to come back, which the busy department's long queue causes.
+func (m *morning) showComeBack(ctx context.Context) error {
 	screen, err := m.Resident(m.kiosk).Choose(ctx, town.BusyService)
 	if err != nil {
 		return err
@@ -327,7 +364,7 @@ func (m *morning) showKioskModes(ctx context.Context) error {
 	return nil
 }
 
-// killLeader cuts the leader's power. Then a resident takes a ticket, and a colleague calls.
+// killLeader cuts the leader's power. Then a resident takes a ticket.
 func (m *morning) killLeader(ctx context.Context) error {
 	status, err := m.toggleLeader(ctx)
 	if err != nil {
@@ -338,11 +375,12 @@ func (m *morning) killLeader(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := m.Resident(m.kiosk).Leave(ctx); err != nil {
-		return err
-	}
+	fmt.Printf("%s\nTicket %s was still issued.\n", status.EN, ticket.Number())
+	return m.Resident(m.kiosk).Leave(ctx)
+}
 
-	// Let the town play until a colleague has called somebody.
+// awaitColleaguesCall lets the town play until a colleague has called somebody.
+func (m *morning) awaitColleaguesCall(ctx context.Context) error {
 	before, err := m.Observer.State(ctx)
 	if err != nil {
 		return err
@@ -358,7 +396,5 @@ func (m *morning) killLeader(ctx context.Context) error {
 	if !stoppedByCall {
 		return err
 	}
-
-	fmt.Printf("%s\nTicket %s was still issued, and the clerks keep calling.\n", status.EN, ticket.Number())
 	return m.manager.WaitStable(ctx, "manager-computer-off")
 }

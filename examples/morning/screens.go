@@ -73,14 +73,12 @@ func (e *example) screenSettings(unit plan.UnitID, layout signage.Layout) signag
 	return signage.Settings{Unit: unit, Layout: layout, Variants: []signage.Variant{signage.Variant(e.lang)}}
 }
 
-func (m *morning) showPublished(ctx context.Context) error {
+// publishWeek publishes the content that showScreens takes pictures of.
+func (m *morning) publishWeek(ctx context.Context) error {
 	if err := m.publishContent(ctx); err != nil {
 		return err
 	}
-	if err := m.takeOutageOffScreens(ctx); err != nil {
-		return err
-	}
-	return m.captureSlide(ctx, "hall-beside", signage.Beside, screens.TownHall, "picnic")
+	return m.takeOutageOffScreens(ctx)
 }
 
 // takeOutageOffScreens leaves the notice about the water outage only on the web. captureSlide hides
@@ -107,8 +105,9 @@ func (m *morning) awaitPublished(ctx context.Context, id signage.ItemID) (state 
 	return state, item, err
 }
 
-// showUnitScreens lets the hall's display stand in for a screen of each unit.
-func (m *morning) showUnitScreens(ctx context.Context) error {
+// showScreens lets the hall's display stand in for a screen of each unit, and then shows a slide beside
+// the queue. That comes last, because the slide gives way to the recent call for some seconds.
+func (m *morning) showScreens(ctx context.Context) error {
 	for _, screen := range []struct {
 		unit plan.UnitID
 		item signage.ItemID
@@ -122,7 +121,7 @@ func (m *morning) showUnitScreens(ctx context.Context) error {
 			return err
 		}
 	}
-	return nil
+	return m.captureSlide(ctx, "hall-beside", signage.Beside, screens.TownHall, "picnic")
 }
 
 // captureSlide makes the hall's display a screen of unit that shows only the item id, and saves its
@@ -151,7 +150,7 @@ func (m *morning) captureSlide(ctx context.Context, name string, layout signage.
 		}
 	}
 
-	if err := m.UntilShowing(ctx, edition.Label()); err != nil {
+	if err := m.awaitSlide(ctx, name, edition); err != nil {
 		return err
 	}
 
@@ -164,7 +163,26 @@ func (m *morning) captureSlide(ctx context.Context, name string, layout signage.
 	return m.hall.WaitStable(ctx, name)
 }
 
-// waitPainted waits until the display has painted a slide, which happens after it reports showing it. It compares one
+// awaitSlide waits until the hall's display shows an edition. The display reports that only every few
+// seconds, so the wait ends sooner if the title can be read on the screen.
+func (m *morning) awaitSlide(ctx context.Context, name string, edition signage.Edition) error {
+	waiting, stop := context.WithCancel(ctx)
+	defer stop()
+
+	reported := make(chan error, 1)
+	go func() {
+		reported <- m.UntilShowing(waiting, edition.Label())
+		stop()
+	}()
+
+	title := edition.Content.Title.Own(signage.Variant(m.lang))
+	if m.hall.WaitForText(waiting, name, title) == nil {
+		return nil
+	}
+	return <-reported
+}
+
+// waitPainted waits until the display has painted a slide, which may happen after it reports showing it. It compares one
 // pixel of the footer with that of an empty slide of the same unit and style.
 func (m *morning) waitPainted(ctx context.Context, name string, style signage.Style, params slide.Params) error {
 	const inset = 20 // the pixel's distance from the slide's left and bottom edges

@@ -208,13 +208,14 @@ func (r *Resident) Repeat(ctx context.Context, done int, ids ...string) error {
 		if !ok {
 			return fmt.Errorf("the screen %s has no item %q", model.Screen().Name, id)
 		}
-		if i >= done {
-			if err := r.touch(ctx, item); err != nil {
-				return err
-			}
+		model, _ = flow.Update(model, flow.Touched{ID: id, Now: r.office.Observer.Now()})
+		if i < done {
+			continue
 		}
 
-		model, _ = flow.Update(model, flow.Touched{ID: id, Now: r.office.Observer.Now()})
+		if err := r.touch(ctx, item); err != nil {
+			return err
+		}
 		if err := r.kiosk.WaitStable(ctx, "kiosk"); err != nil {
 			return err
 		}
