@@ -2,6 +2,9 @@ module okienko
 
 go 1.27.0
 
+// Releases are built with this Go. "make packages" refuses an older one.
+toolchain go1.27.5
+
 // raft 1.8.0 asks for go-metrics 0.7.0, which lacks the package compat that raft-boltdb 2.3.1 imports. 0.6.0 serves both.
 // Remove this when raft-boltdb no longer imports that package.
 replace github.com/hashicorp/go-metrics => github.com/hashicorp/go-metrics v0.6.0

@@ -73,6 +73,9 @@ func TestNamedMakeTargetsExist(t *testing.T) {
 	makefile := readText(t, "../Makefile")
 	eachFile(t, ".mk", func(path string) { makefile += readText(t, path) })
 	eachFile(t, ".md", func(page string) {
+		if filepath.Base(page) == "CHANGELOG.md" { // it also names the targets of earlier releases
+			return
+		}
 		for _, found := range makeCommand.FindAllStringSubmatch(readText(t, page), -1) {
 			if !strings.Contains(makefile, "\n"+found[1]+":") {
 				t.Errorf("%s names make %s, and there is no such target", page, found[1])

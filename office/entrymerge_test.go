@@ -15,6 +15,7 @@ import (
 	"okienko/office/plan/edit"
 	"okienko/office/queue"
 	"okienko/office/wire"
+	"okienko/test/kit/suite"
 )
 
 func december(day int) calendar.Date {
@@ -313,6 +314,7 @@ func TestAnOldEntryStaysRemoved(t *testing.T) {
 
 // Windows, a member's file, stale drafts and undos take turns. Each entry must be as its last author meant it.
 func TestEntriesOfInterleavedAuthors(t *testing.T) {
+	suite.Slow(t)
 	for seed := range uint64(40) {
 		r, a := rand.New(rand.NewPCG(seed, 0)), foundWith(t, officetest.Plan())
 		a.adopt(a.Plan)

@@ -15,6 +15,7 @@ import (
 	"okienko/office"
 	"okienko/office/officetest"
 	"okienko/office/wire"
+	"okienko/test/kit/suite"
 )
 
 var release = flag.String("release", "", "write the scenarios as the golden log of a new release, such as v2")
@@ -22,6 +23,7 @@ var release = flag.String("release", "", "write the scenarios as the golden log 
 // TestGoldenLogs replays logs written by earlier releases. Never regenerate these files: a change
 // that requires it breaks every running office.
 func TestGoldenLogs(t *testing.T) {
+	suite.Slow(t)
 	if *release != "" {
 		writeGolden(t, filepath.Join("testdata/logs", *release+".log"))
 	}

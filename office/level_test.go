@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"okienko/office"
+	"okienko/test/kit/suite"
 )
 
 // released holds the SHA-256 of testdata/levels/1.txt, 2.txt and so on, for each level that offices
@@ -149,6 +150,7 @@ func TestAFieldOfANewLevelIsOmittedWhenEmpty(t *testing.T) {
 // Each part is tried alone, and together with each earlier part of its command, for which Needs might
 // return first.
 func TestNeedsReturnsTheLevelOfEachPart(t *testing.T) {
+	suite.Slow(t)
 	listed := levels(t)
 	usedByItsFields := regexp.MustCompile(` (\[\d+\])*struct$`)
 	parts := slices.DeleteFunc(schema(t), func(p part) bool { return listed[p.row] == 0 || usedByItsFields.MatchString(p.row) })

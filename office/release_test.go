@@ -61,12 +61,12 @@ type oldRules struct {
 // startOldRules starts the program with the rules of an earlier release, or skips the test if there
 // is none.
 func startOldRules(t *testing.T) *oldRules {
-	program := os.Getenv("OKIENKO_OLD_RULES")
-	if program == "" {
+	folder := os.Getenv("OKIENKO_OLD_PROGRAMS")
+	if folder == "" {
 		t.Skip(`it needs the rules of an earlier release; "make test-upgrade" builds them`)
 	}
 
-	cmd := exec.Command(program)
+	cmd := exec.Command(filepath.Join(folder, "replay"))
 	cmd.Stderr = os.Stderr
 	in, _ := cmd.StdinPipe() // Start reports what fails here
 	out, _ := cmd.StdoutPipe()

@@ -29,16 +29,20 @@ jobs:
         with:
           fetch-depth: 0 # the version counts commits
           persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: go.mod
+          cache: false # the next step also keeps the linter's cache
       - uses: actions/cache@v4
         with:
           path: |
             ~/go/pkg/mod
             ~/.cache/go-build
             ~/.cache/staticcheck
-          key: linux-${{ hashFiles('.ci/go-version', '.ci/*.mk', '.ci/*/go.sum', 'go.sum') }}
+          key: linux-${{ hashFiles('go.mod', '.ci/*.mk', '.ci/*/go.sum', 'go.sum') }}
       # .ci/run works in a bare Debian, whose packages Ubuntu cannot verify without these keys.
       - run: sudo apt-get update && sudo apt-get install -y debian-archive-keyring
-      - run: sudo env HOME="$HOME" .ci/run
+      - run: sudo env HOME="$HOME" PATH="$PATH" .ci/run
       - name: Let the cache read what root has written
         run: sudo chown -R "$USER" ~/go ~/.cache
 
@@ -52,11 +56,9 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      - id: go
-        run: echo "version=$(cat .ci/go-version)" >>"$GITHUB_OUTPUT"
-      - uses: actions/setup-go@v5 # with a cache of its own
+      - uses: actions/setup-go@v6
         with:
-          go-version: ${{ steps.go.outputs.version }}
+          go-version-file: go.mod
       - run: .ci/windows-tests go test -count 1 -tags hashicorpmetrics
         env:
           CGO_ENABLED: "0"
@@ -66,18 +68,25 @@ jobs:
   nightly:
     if: github.event_name == 'schedule'
     runs-on: ubuntu-24.04
-    timeout-minutes: 240
+    timeout-minutes: 350
     steps:
       - uses: actions/checkout@v4
         with:
+          fetch-depth: 0 # the upgrade test builds earlier releases
           persist-credentials: false
-      - run: sudo make vuln
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: go.mod
+      - run: sudo git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: sudo env PATH="$PATH" make vuln
       - if: ${{ !cancelled() }}
-        run: sudo make test-sweeps
+        run: sudo env PATH="$PATH" make test-upgrade
       - if: ${{ !cancelled() }}
-        run: sudo make search-faults TIME=60m
+        run: sudo env PATH="$PATH" make test-sweeps
       - if: ${{ !cancelled() }}
-        run: sudo make setup-test tally test-background RACE_SWEEP=whole
+        run: sudo env PATH="$PATH" make search-faults TIME=60m
+      - if: ${{ !cancelled() }}
+        run: sudo env PATH="$PATH" OKIENKO_SWEEP=whole make test-system STAGES=race
       - name: Let the upload read what root has written
         if: failure()
         run: sudo chown -R "$USER" .
@@ -89,7 +98,6 @@ jobs:
             **/testdata/rapid
             **/testdata/seeds
             build/explore
-            !build/go
 
   packages:
     if: github.ref_type == 'tag'
@@ -104,6 +112,9 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: go.mod
       - uses: mamba-org/setup-micromamba@v2 # for the licences of PDFium
         with:
           micromamba-binary-path: /usr/local/bin/micromamba

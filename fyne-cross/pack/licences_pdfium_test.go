@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"okienko/test/kit/suite"
 )
 
 // fakeMicromamba installs files that hold their names, after a copyright sign in Latin-1.
@@ -25,6 +27,7 @@ mkdir -p "$2/%[1]s" && cd "$2/%[1]s" && for name in %[2]s; do printf '\251 %%s' 
 }
 
 func TestNoticesHoldTheLicencesOfPDFium(t *testing.T) {
+	suite.DependsOnSources(t)
 	b := linuxBuilder(t)
 	fakeMicromamba(t, pdfiumLicences)
 	version, err := output("go", "list", "-m", "-f", "{{.Version}}", pdfiumModule.Path)

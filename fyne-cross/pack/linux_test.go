@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"okienko/internal/sys/version"
+	"okienko/test/kit/suite"
 )
 
 // linuxBuilder returns a builder whose compiled programs are all this test's program.
@@ -95,6 +96,7 @@ func TestScriptsAndUnitsNameWhatThePackageHolds(t *testing.T) {
 }
 
 func TestNoticesAndSBOMNameTheModules(t *testing.T) {
+	suite.DependsOnSources(t)
 	b := linuxBuilder(t)
 	notices, err := b.writeNotices(b.programPath(linuxAMD64, "member"))
 	if err != nil {

@@ -13,9 +13,11 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/test/kit/plantest"
+	"okienko/test/kit/suite"
 )
 
 func TestAppointmentsFollowRandomEntries(t *testing.T) {
+	suite.Slow(t)
 	var withdrawn, timed int
 	for seed := range 50 {
 		s := newScene(t, withRooms, alsoOffering("tax"), offer(func(o *plan.Offer) { o.Places = 2 }))

@@ -13,11 +13,13 @@ import (
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/test/kit/plantest"
+	"okienko/test/kit/suite"
 )
 
 // The waiting list skips the teams and days that a change leaves alone, and remembers what it has
 // found. It must still propose exactly what a search of the whole calendar would.
 func TestNewPlacesAreThoseOfASearchOfTheWholeCalendar(t *testing.T) {
+	suite.Slow(t)
 	withProposals := 0
 	for seed := range 40 {
 		random := rand.New(rand.NewPCG(uint64(seed), 0))

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"okienko/test/kit/suite"
 )
 
 func TestGroupsImportOnlyThoseBeforeThem(t *testing.T) {
@@ -104,6 +106,7 @@ func TestEveryPatternIsAboutAPackage(t *testing.T) {
 // list returns a field of "go list" for every package of ours. Imports and Deps leave out test files.
 func list(t *testing.T, field string) map[string][]string {
 	t.Helper()
+	suite.DependsOnSources(t)
 	format := "{{.ImportPath}} {{join ." + field + ` " "}}`
 	cmd := exec.Command("go", "list", "-tags", "x11,hashicorpmetrics,no_animations,no_emoji,no_metadata", "-f", format, module+"...")
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=1") // windows always need cgo

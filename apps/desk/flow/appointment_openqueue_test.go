@@ -21,6 +21,7 @@ import (
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 )
 
 var zawadzka = booking.Contact{Name: "Zawadzka", Phone: "601 234 567", Remark: "spadek po bracie"}
@@ -92,6 +93,7 @@ func TestEachPlaceWithPersonalDataOffersTheSignIn(t *testing.T) {
 }
 
 func TestPersonalDataIsHiddenHoweverASignInEnds(t *testing.T) {
+	suite.Slow(t)
 	for how, end := range map[string]func(*desktest.Desk){
 		"the key":  func(d *desktest.Desk) { d.Press(Lock) },
 		"idleness": func(d *desktest.Desk) { d.Wait(61 * time.Minute) },

@@ -19,6 +19,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 )
 
 // listener is a clerk who only hears the desk.
@@ -240,6 +241,7 @@ func TestListsByEar(t *testing.T) {
 }
 
 func TestEveryKeyIsAnsweredAloud(t *testing.T) {
+	suite.Slow(t)
 	for _, lang := range i18n.Codes() {
 		for name, state := range deskStates() {
 			for _, a := range All() {

@@ -11,9 +11,11 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 )
 
 func TestAnEvacuationCoversEveryScreenAndGivesNoTicket(t *testing.T) {
+	suite.Slow(t)
 	for _, scene := range kiosktest.Scenes() {
 		if scene.Page == "alert" {
 			continue
@@ -65,6 +67,7 @@ func TestTheKioskGoesBackByItselfAfterAnAlert(t *testing.T) {
 }
 
 func TestAListenerHearsTheAlertFirst(t *testing.T) {
+	suite.Slow(t)
 	drill := kiosktest.Evacuation()
 	drill.Drill = true
 	for name, play := range map[string]func(*kiosktest.Kiosk){

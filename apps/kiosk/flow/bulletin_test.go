@@ -14,6 +14,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/office/queue"
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 )
 
 // withNotices returns a kiosk with the items of kiosktest, after some touches.
@@ -315,6 +316,7 @@ func TestNoticesAsTheyAreHeard(t *testing.T) {
 }
 
 func TestTheIdleTimerOutlastsTheSlowestRealSpeech(t *testing.T) {
+	suite.Slow(t)
 	voices := speech.Installed("espeak-ng")
 	if len(voices.Languages(t.Context(), "pl")) == 0 {
 		t.Skip("no Polish voice is installed")

@@ -17,6 +17,7 @@ import (
 	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 )
 
 func bookedKiosk() *kiosktest.Kiosk { return kiosktest.NewKiosk(panel, kiosktest.OfficeWithBookings()) }
@@ -461,6 +462,7 @@ func TestTheNextPersonFindsNoCode(t *testing.T) {
 }
 
 func TestTheButtonForAppointmentsIsOnTheFirstScreenInEveryMode(t *testing.T) {
+	suite.Slow(t)
 	scenes := []string{"start-booked", "closed-booked", "entries", "entry-duty", "entry-before-duty", "entry-appointment", "entry-ask"}
 	for _, r := range everyScreen() {
 		if _, there := r.screen.Item("arrive"); there != slices.ContainsFunc(scenes, func(s string) bool { return strings.HasSuffix(r.name, s) }) {

@@ -13,6 +13,7 @@ import (
 	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 )
 
 func warned(k *kiosktest.Kiosk) bool {
@@ -112,6 +113,7 @@ func TestAskingTwiceForTimeTakesNoTicket(t *testing.T) {
 }
 
 func TestOneTouchStartsAfresh(t *testing.T) {
+	suite.Slow(t)
 	for _, scene := range kiosktest.Scenes() {
 		if scene.Page == "voice" { // a listener's touches only read
 			continue

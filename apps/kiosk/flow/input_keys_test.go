@@ -9,10 +9,12 @@ import (
 	"okienko/apps/kiosk/kiosktest"
 	"okienko/internal/ui/screen"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 )
 
 // TestFocusWalk checks R12: from any item, Next cycles through all items in reading order.
 func TestFocusWalk(t *testing.T) {
+	suite.Slow(t)
 	eachScreen(t, func(t *testing.T, k *kiosktest.Kiosk, s screen.Screen) {
 		if _, asked := s.Item("stay"); asked { // the first key only brings the page back
 			k.Press(flow.Select)

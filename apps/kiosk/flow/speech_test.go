@@ -168,6 +168,7 @@ func TestAButtonThatWaitsForTheOfficeIsAnsweredAtOnce(t *testing.T) {
 
 // R16, R24: on each screen for residents, the Help key reads every message, and Next every control.
 func TestEveryScreenIsReadOut(t *testing.T) {
+	suite.Slow(t)
 	for _, scene := range kiosktest.Scenes() {
 		for _, lang := range languages {
 			if !suite.OneIn(3, scene.Name, lang) {

@@ -27,7 +27,7 @@ func main() {
 	if *page == "" {
 		return
 	}
-	if err := results.Rewrite(*page, "make measure-advice", text); err != nil {
+	if err := results.Rewrite(*page, "make long-run NAME=advicegain", text); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}

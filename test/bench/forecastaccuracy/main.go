@@ -32,7 +32,7 @@ func main() {
 		madeBy = "go run ./test/bench/forecastaccuracy -records FOLDER"
 		text, err = measureReal(*folder, max(1, *every))
 	} else {
-		madeBy = "make measure-forecast"
+		madeBy = "make long-run NAME=forecastaccuracy"
 		text = measureSimulated(*offices, *every, *level)
 	}
 

@@ -45,5 +45,5 @@ func run(page, folder string, firstSeed, offices int) (err error) {
 	if page == "" {
 		return nil
 	}
-	return results.Rewrite(page, "make measure-rehearsals", text)
+	return results.Rewrite(page, "make long-run NAME=rehearsals", text)
 }

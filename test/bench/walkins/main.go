@@ -28,7 +28,7 @@ func main() {
 	if *page == "" {
 		return
 	}
-	if err := results.Rewrite(*page, "make measure-waits", text); err != nil {
+	if err := results.Rewrite(*page, "make long-run NAME=walkins", text); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}

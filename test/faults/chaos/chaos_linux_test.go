@@ -75,7 +75,7 @@ func folder(t *testing.T) string {
 // usualSteps is the number of steps, each of one to three faults, in a short history.
 const usualSteps = 3
 
-// TestChaos injects faults into an office and checks its guarantees. "make chaos" runs it for a time.
+// TestChaos injects faults into an office and checks its guarantees. "make long-run NAME=chaos" runs it for a time.
 func TestChaos(t *testing.T) {
 	suite.System(t, "root")
 	s := Settings{Programs: programs(t), Members: *members, Time: *runFor, Operations: *size, MaxPause: *think, Only: chosen(t), Log: os.Stdout}
@@ -165,7 +165,7 @@ func TestSoak(t *testing.T) {
 		t.Errorf("%d commands had no answer, and nothing was broken", s.Unanswered)
 	}
 	if *write != "" {
-		if err := results.Rewrite(*write, "make soak WRITE=1", s.Table()); err != nil {
+		if err := results.Rewrite(*write, "make long-run NAME=soak WRITE=1", s.Table()); err != nil {
 			t.Error(err)
 		}
 	}
@@ -179,7 +179,7 @@ func writeTable(t *testing.T) {
 		all.Add(one)
 	}
 	if err == nil {
-		err = results.Rewrite(*write, "make chaos WRITE=1", all.Table())
+		err = results.Rewrite(*write, "make long-run NAME=chaos WRITE=1", all.Table())
 	}
 	if err != nil {
 		t.Error(err)

@@ -9,7 +9,7 @@
 // office answers again.
 //
 // Faults are derived from a seed and printed, so they can be repeated, though not their timing.
-// "make chaos TIME=30m" does a long run; the tests include a short one.
+// "make long-run NAME=chaos ARGS='-time 30m'" does a long run; the tests include a short one.
 //
 // # Files
 //

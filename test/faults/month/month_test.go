@@ -71,7 +71,7 @@ func TestMonth(t *testing.T) {
 		compare(t, o, result)
 		level(t, nights)
 		if *write != "" {
-			if err := results.Rewrite(*write, "make test-office-month WRITE=1", summary(result, nights)); err != nil {
+			if err := results.Rewrite(*write, "make long-run NAME=office-month WRITE=1", summary(result, nights)); err != nil {
 				t.Error(err)
 			}
 		}

@@ -22,7 +22,7 @@
 // has found (regressions_test.go). Keys, Raft's timers and the order of goroutines still differ
 // between runs, so a script must pass in any order.
 //
-// "make search-faults", "make simulate-faults" and "make test-false-alarms" search for bugs by
+// "make search-faults" and the long runs "simulation" and "false-alarms" search for bugs by
 // drawing events at random. The draws depend on what the cluster did, so a seed fixes the office's
 // settings, but does not repeat a run. A failure prints its journal and keeps the programs' logs,
 // from which you can write a script.

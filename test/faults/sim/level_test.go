@@ -17,7 +17,7 @@ var days = flag.Duration("level", 0, "how long memory and descriptors are watche
 // ignored: windows started each morning are new clients, and the previous day's are remembered too.
 func TestLevel(t *testing.T) {
 	if *days == 0 {
-		t.Skip("it takes many minutes; \"make test-leaks\" runs it")
+		t.Skip("it takes many minutes; \"make long-run NAME=leaks\" runs it")
 	}
 	dir := t.TempDir()
 	var hours []results.Usage
@@ -37,7 +37,7 @@ func TestLevel(t *testing.T) {
 		t.Log(totals)
 	})
 	if *write != "" {
-		if err := results.Rewrite(*write, "make test-leaks WRITE=1", fmt.Sprintf("Over %d virtual hours: %s.\n", len(hours)-1, results.Range(hours))); err != nil {
+		if err := results.Rewrite(*write, "make long-run NAME=leaks WRITE=1", fmt.Sprintf("Over %d virtual hours: %s.\n", len(hours)-1, results.Range(hours))); err != nil {
 			t.Error(err)
 		}
 	}

@@ -47,7 +47,7 @@ func TestAPowerCutClosesNoDay(t *testing.T) {
 	if *write != "" {
 		table := fmt.Sprintf("| mornings with a power cut | |\n|---|---|\n| unflushed writes lost | %d |\n"+
 			"| `committed` of zeros, over yesterday's snapshot | %d |\n| days closed | %d |\n", all.Lost, all.Zeroed, all.Closed)
-		if err := results.Rewrite(*write, "make test-power-cuts WRITE=1", table); err != nil {
+		if err := results.Rewrite(*write, "make long-run NAME=power-cuts WRITE=1", table); err != nil {
 			t.Error(err)
 		}
 	}

@@ -12,7 +12,8 @@ import (
 
 var workingDays = flag.Int("days", 6, "how many working days an innocent history has")
 
-// TestInnocentHistories searches with ordinary events only. "make test-false-alarms" runs it for a time. It goes on after
+// TestInnocentHistories searches with ordinary events only. The long run "false-alarms" runs it for a time.
+// It goes on after
 // a failed office, so that a common fault does not hide a rare one.
 func TestInnocentHistories(t *testing.T) {
 	suite.Search(t)

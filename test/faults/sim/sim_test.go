@@ -26,7 +26,7 @@ const usualRuns = 4
 
 func firstSeed() uint64 { return cmp.Or(*seed, suite.Seed()) }
 
-// TestSimulation searches with faults and people. "make simulate-faults" runs it for a time.
+// TestSimulation searches with faults and people. "make long-run NAME=simulation" runs it for a time.
 func TestSimulation(t *testing.T) {
 	suite.Search(t)
 	t.Parallel()
@@ -73,7 +73,7 @@ func writeTable(t *testing.T) {
 		all.Add(one)
 	}
 	if err == nil {
-		err = results.Rewrite(*write, "make simulate-faults WRITE=1", all.Table())
+		err = results.Rewrite(*write, "make long-run NAME=simulation WRITE=1", all.Table())
 	}
 	if err != nil {
 		t.Error(err)

@@ -22,7 +22,7 @@ func Start(t *testing.T, variable string) Bus {
 	daemon := exec.CommandContext(t.Context(), "dbus-daemon", "--session", "--print-address", "--address=unix:dir="+t.TempDir())
 	out, _ := daemon.StdoutPipe()
 	if err := daemon.Start(); err != nil {
-		t.Skipf("make setup-test installs dbus: %v", err)
+		t.Skipf("make test-system installs dbus: %v", err)
 	}
 	t.Cleanup(func() { _ = daemon.Wait() })
 

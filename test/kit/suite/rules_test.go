@@ -57,20 +57,22 @@ func TestATestSaysItselfWhoRunsIt(t *testing.T) {
 }
 
 func TestEachLongRunIsRunBriefly(t *testing.T) {
-	read := func(name string) string {
-		text, err := os.ReadFile(filepath.Join(checkout, name))
-		if err != nil {
-			t.Fatal(err)
-		}
-		return string(text)
+	script, err := os.ReadFile(filepath.Join(checkout, ".ci/long"))
+	if err != nil {
+		t.Fatal(err)
 	}
-	// These are in a suite or in another run, or only build.
-	const others = " test-long bench-more test-accessibility docs-pictures handbook install uninstall build-windows "
-	targets := regexp.MustCompile(`(?m)^([a-z-]+):.*## `)
-	for _, found := range targets.FindAllStringSubmatch(read(".ci/faults.mk")+read(".ci/measure.mk")+read("fyne-cross/packages.mk"), -1) {
-		name := found[1]
-		if !regexp.MustCompile(`(?m)^run `+name+`( |$)`).MatchString(read(".ci/long")) && !strings.Contains(others, " "+name+" ") {
-			t.Errorf("nothing runs \"make %s\": add it to .ci/long", name)
+	runs, brief, _ := strings.Cut(string(script), "\nbriefly)")
+
+	labels := regexp.MustCompile(`(?m)^([a-z][a-z |-]*)\)`).FindAllStringSubmatch(runs, -1)
+	if len(labels) == 0 {
+		t.Fatal("got no long runs from .ci/long")
+	}
+	for _, label := range labels {
+		for name := range strings.SplitSeq(label[1], " | ") {
+			rewritesDocs := name == "docs-pictures"
+			if !rewritesDocs && !strings.Contains(brief, name) {
+				t.Errorf(`nothing tries the long run %s: add it to "briefly" in .ci/long`, name)
+			}
 		}
 	}
 }

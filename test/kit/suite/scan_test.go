@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 )
@@ -183,6 +184,14 @@ func outsideProgram(call *ast.CallExpr) string {
 		return name
 	}
 	return ""
+}
+
+// textOf returns the value of a string literal, or "".
+func textOf(n ast.Node) (text string) {
+	if literal, is := n.(*ast.BasicLit); is {
+		text, _ = strconv.Unquote(literal.Value)
+	}
+	return text
 }
 
 func mentions(code ast.Node, name string) (found bool) {

@@ -21,6 +21,14 @@ func System(t testing.TB, needs string) {
 	}
 }
 
+// Slow skips a test under "go test -short", which "make test" uses to stay quick.
+func Slow(t testing.TB) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip(`it takes seconds; "make test-all" runs it`)
+	}
+}
+
 // Search skips a test unless "make search-faults" or a long run asks for it. Such a test takes a
 // different course each time, so its failure says nothing about the last change.
 func Search(t testing.TB) {
@@ -33,7 +41,7 @@ func Search(t testing.TB) {
 // Real skips a test unless "make test-real" runs it, in the Debian that it makes. needs names the real program.
 func Real(t testing.TB, needs string) {
 	t.Helper()
-	if os.Getenv("OKIENKO_REAL") == "" {
+	if os.Getenv("OKIENKO_SYSTEM") != "real" {
 		t.Skipf(`it needs %s; "make test-real" runs it`, needs)
 	}
 }

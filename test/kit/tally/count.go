@@ -64,6 +64,7 @@ type expectedSkip struct{ mark, summary string }
 
 // expectedSkips are tried in order, so the bare `"make ` takes every target that is not named before it.
 var expectedSkips = []expectedSkip{
+	{`"make test-all"`, `in "make test-all" (tests that take seconds)`},
 	{`"make test-system"`, `in "make test-system" (windows, sound, real processes)`},
 	{`"make test-sweeps"`, `in "make test-sweeps" (slow cases)`},
 	{`"make search-faults"`, `in "make search-faults" (random searches)`},

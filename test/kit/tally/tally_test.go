@@ -8,6 +8,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"okienko/test/kit/suite"
 )
 
 // asTally makes the test program act as the command.
@@ -28,6 +30,7 @@ func tally(t *testing.T, script string) (output string, passed bool) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	suite.DependsOnSources(t)
 	c := exec.Command(self, "all", "sh", "-ec", script, self)
 	c.Dir, c.Env = "testdata/sample", append(os.Environ(), asTally+"=yes", outerFile+"=", "GOEXPERIMENT=") // an experiment recompiles all
 	out, err := c.CombinedOutput()
@@ -86,7 +89,7 @@ func TestWhatOtherSuitesRunTakesOneLine(t *testing.T) {
 		`it needs root; "make test-system" runs it`:     2,
 		`it needs a screen; "make test-system" runs it`: 3,
 		`it needs Postfix; "make test-real" runs it`:    1,
-		`"make soak TIME=60m" runs it`:                  1,
+		`"make long-run NAME=soak" runs it`:             1,
 		"it needs a moon":                               1,
 	}}
 	const want = `

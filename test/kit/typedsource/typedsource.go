@@ -17,6 +17,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"okienko/test/kit/suite"
 )
 
 // listedPackage is a package as the go command describes it.
@@ -56,6 +58,7 @@ type Source struct {
 // other modules, since they need cgo. Their absence causes type errors, so all such errors are ignored.
 func Load(t *testing.T, packages *regexp.Regexp, edit func(path, text string) string) *Source {
 	t.Helper()
+	suite.DependsOnSources(t)
 	all, err := list()
 	if err != nil {
 		t.Fatalf("go list: %v", err)

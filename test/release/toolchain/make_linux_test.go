@@ -3,7 +3,6 @@ package toolchain
 import (
 	"os"
 	"os/exec"
-	"slices"
 	"strings"
 	"testing"
 
@@ -29,25 +28,29 @@ func outputOf(t *testing.T, program string, args ...string) string {
 
 func TestCIUsesNoCachedResult(t *testing.T) {
 	suite.System(t, "make")
-	for setting, want := range map[string]int{"CI=": 1, "CI=true": 0, "FRESH=1": 0} {
-		steps := outputOfMake(t, "-n", "test-steps", "test-realtime", "test-background", setting)
-		if got := strings.Count(steps, " test -vet=off ") - strings.Count(steps, " -count 1 "); got != want {
-			t.Errorf("with %s, %d steps may use the cache, want %d:\n%s", setting, got, want, steps)
+	out, err := runStages(t)
+	if err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+
+	for _, command := range sortedMatches(`^make ((?:test-all|step-(?:e2e|browser|processes|race)).*)$`, out) {
+		steps := outputOfMake(t, append([]string{"-n"}, strings.Fields(command)...)...)
+		tests := strings.Count(steps, " go test ")
+		if uncached := strings.Count(steps, " -count 1 "); tests == 0 || uncached != tests {
+			t.Errorf("make %s: %d of %d commands bypass the cache, want all:\n%s", command, uncached, tests, steps)
 		}
 	}
 }
 
-func TestTheTwoTiersHoldEachPackageOnce(t *testing.T) {
-	suite.System(t, "a shell")
-	group := func(name string) []string { return strings.Fields(outputOf(t, ".ci/groups", name)) }
-	core := group("core")
-	got, want := slices.Concat(core, group("rest")), group("plain")
-	slices.Sort(got)
-	slices.Sort(want)
-	if !slices.Equal(got, want) {
-		t.Errorf("got %v in both tiers, want %v", got, want)
+func TestTheQuickTestsNeedNoToolkit(t *testing.T) {
+	suite.System(t, "make")
+	packages := sortedMatches(` (\./(?:apps|office|cluster)[a-z/.]*)`, outputOfMake(t, "-n", "test"))
+	if len(packages) == 0 {
+		t.Fatal(`got no packages from "make test"`)
 	}
-	if imports := outputOf(t, "go", append([]string{"list", "-deps", "-test"}, core...)...); strings.Contains(imports, "fyne.io/fyne/v2/widget") {
+
+	imports := outputOf(t, "go", append([]string{"list", "-deps", "-test"}, packages...)...)
+	if strings.Contains(imports, "fyne.io/fyne/v2/widget") {
 		t.Error(`a package of "make test" imports the toolkit's widgets, which take minutes to compile`)
 	}
 }

@@ -11,7 +11,8 @@ import (
 	"okienko/test/kit/suite"
 )
 
-// dryRun copies .ci into $1, and calls .ci/run with the other arguments. There make only prints its arguments.
+// dryRun copies .ci into $1, and calls .ci/run with the other arguments. There make only prints its
+// arguments, and .ci/setup passes for the target "tools".
 const dryRun = `
 	cp -r .ci "$1"
 	cd "$1"
@@ -20,6 +21,7 @@ const dryRun = `
 	printf '#!/bin/sh\nexec "$@"\n' >.ci/bare
 	printf '#!/bin/sh\nshift\nexec "$@"\n' >build/tally
 	printf '#!/bin/sh\necho "make $*"\n' >build/make
+	printf '#!/bin/sh\necho "make tools"\n' >.ci/setup
 	chmod +x build/*
 	PATH=$PWD/build:$PATH .ci/run "$@"`
 
@@ -46,13 +48,12 @@ const madeTarget = `^make (?:-o setup )?(\S+)`
 func TestAStageRunsAloneAndPrintsItsMinutes(t *testing.T) {
 	suite.System(t, "a shell")
 	for stage, want := range map[string]string{
-		"test":      "tally test",
-		"rest":      "tally test-rest",
+		"test":      "tally test-all",
 		"example":   "run setup tally",
-		"e2e":       "programs-to-test setup setup-test tally test-e2e",
-		"browser":   "programs-to-test setup setup-test tally test-browser",
-		"processes": "programs-to-test setup setup-test tally test-processes",
-		"race":      "setup setup-test tally test-background",
+		"e2e":       "setup step-e2e step-programs tally tools",
+		"browser":   "setup step-browser step-programs tally tools",
+		"processes": "setup step-processes step-programs tally tools",
+		"race":      "setup step-race tally tools",
 		"lint":      "lint setup tally",
 	} {
 		out, err := runStages(t, stage)
@@ -71,20 +72,5 @@ func TestAnUnknownStageIsRefusedBeforeAnyWork(t *testing.T) {
 	out, err := runStages(t, "lint", "e3e")
 	if err == nil || !strings.HasPrefix(out, `Unknown stage "e3e"`) {
 		t.Errorf("got %q and %v, want a refusal", out, err)
-	}
-}
-
-func TestTheStagesHoldTheWholeSystemSuite(t *testing.T) {
-	suite.System(t, "make")
-	out, err := runStages(t)
-	if err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	targets := sortedMatches(`^make (test-\S+)$`, out)
-	const goTest = `^(.* test -vet=off .*)$`
-	got := sortedMatches(goTest, outputOfMake(t, append([]string{"-n"}, targets...)...))
-	want := sortedMatches(goTest, outputOfMake(t, "-n", "test-realtime", "test-background"))
-	if len(want) == 0 || !slices.Equal(got, want) {
-		t.Errorf("%v run %d groups of tests, want the %d of make test-system", targets, len(got), len(want))
 	}
 }

@@ -1,4 +1,4 @@
-// Package toolchain tests the Makefile: which Go it uses, how it calls it, and its help.
+// Package toolchain tests the Makefile and the scripts of CI: which Go they accept, and how they call it.
 package toolchain
 
 import (
@@ -10,54 +10,53 @@ import (
 	"okienko/test/kit/suite"
 )
 
-// machine copies the Makefile into $1, and runs its target $2. All packages seem installed there. Its Go is 1.50, and can
-// fetch the wanted 1.99 if $NETWORK is set. The target "which" prints what a recipe gets.
+// machine copies the Makefile into $1, and runs its target $2. All Debian packages seem installed there, and
+// go.mod names the toolchain 1.27.5. The machine's Go has the version $FOUND, and fails if that is empty.
 const machine = `
-	cp -r --parents Makefile go.mod .ci fyne-cross/packages.mk "$1"
+	cp -r --parents Makefile .ci fyne-cross/packages.mk "$1"
 	cd "$1"
-	echo 1.99 >.ci/go-version
-	printf 'which: setup-go\n\t@go build\n' >>Makefile
-	mkdir bin fetched
-	echo go1.99 >fetched/VERSION
+	echo toolchain go1.27.5 >go.mod
+	mkdir bin
 	printf '#!/bin/sh\necho ok installed\n' >bin/dpkg-query
-	cat >bin/go <<-END
+	cat >bin/go <<-'END'
 		#!/bin/sh
-		case "\$*" in
-		"env GOROOT") [ -n "$NETWORK" ] && echo "$PWD/fetched" ;;
-		"env GOVERSION") echo go1.50 ;;
-		*) echo "built with \$GOTOOLCHAIN" ;;
-		esac
+		[ -n "$FOUND" ] || exit 127
+		if [ "$*" = "env GOVERSION" ]; then echo "$FOUND"; else echo "ran go $1"; fi
 	END
 	chmod +x bin/*
 	PATH=$PWD/bin:$PATH make "$2"`
 
-func TestWhichGoIsUsed(t *testing.T) {
+func TestWhichGoIsAccepted(t *testing.T) {
 	suite.System(t, "make")
-	for name, c := range map[string]struct {
-		target, network string
-		says, omits     string
-		fails           bool
+	for _, c := range []struct {
+		target, found string
+		says          string
+		fails         bool
 	}{
-		"it is fetched":           {"which", "yes", "built with go1.99", "could not", false},
-		"the machine's stands in": {"which", "", "go1.50 is used instead", "built with go1.99", false},
-		"packages are built":      {"packages", "yes", "built with", "could not", false},
-		"packages are refused":    {"packages", "", "exactly this Go version", "built with auto", true},
+		{"test", "", "Install Go 1.27.5 or newer", true},
+		{"clean", "", "rm -rf build", false},
+		{"handbook", "go1.27.0", "ran go run", false},
+		{"packages", "go1.27.4", "Packages need go1.27.5 or newer", true},
+		{"packages", "go1.27rc2", "Packages need go1.27.5 or newer", true},
+		{"packages", "go1.27.5", "ran go run", false},
+		{"packages", "go1.27.10", "ran go run", false},
 	} {
 		cmd := exec.Command("sh", "-ec", machine, "sh", t.TempDir(), c.target)
-		cmd.Dir, cmd.Env = "../../..", []string{"PATH=" + os.Getenv("PATH"), "NETWORK=" + c.network}
+		cmd.Dir = "../../.."
+		cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "FOUND=" + c.found}
 		out, err := cmd.CombinedOutput()
-		if got := string(out); (err != nil) != c.fails || !strings.Contains(got, c.says) || strings.Contains(got, c.omits) {
-			t.Errorf("%s: got %v and\n%swant %+v", name, err, got, c)
+		if (err != nil) != c.fails || !strings.Contains(string(out), c.says) {
+			t.Errorf("got %v and\n%swant %+v", err, out, c)
 		}
 	}
 }
 
-func TestTheReadmeNamesTheGoThatIsShipped(t *testing.T) {
-	version, err := os.ReadFile("../../../.ci/go-version")
+func TestTheReadmeNamesTheGoThatIsNeeded(t *testing.T) {
+	goMod, err := os.ReadFile("../../../go.mod")
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := "Go " + strings.TrimSpace(string(version))
+	want := "Go " + sortedMatches(`^go (\d+\.\d+)`, string(goMod))[0]
 	if readme, err := os.ReadFile("../../../README.md"); !strings.Contains(string(readme), want) {
 		t.Errorf("got a README without %q, want it there: %v", want, err)
 	}

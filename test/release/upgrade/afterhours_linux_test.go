@@ -1,11 +1,15 @@
 package upgrade
 
 import (
+	"path/filepath"
 	"slices"
 	"sync"
 	"testing"
 
+	"okienko/office"
+	"okienko/office/history"
 	"okienko/office/machines"
+	"okienko/office/queue"
 )
 
 func TestAfterHoursAllAtOnce(t *testing.T) {
@@ -13,6 +17,7 @@ func TestAfterHoursAllAtOnce(t *testing.T) {
 	s.load.closeDay()
 	s.upgradeTogether(s.members...)
 	s.worksNextMorning()
+	s.leaderSealsDay()
 }
 
 // The leader's building, which has the majority, comes first, and the other one a day later.
@@ -68,6 +73,29 @@ func (s *site) openMorning() {
 	s.load.openDay()
 	s.load.resume()
 	s.step("the next morning", func() { s.crossChecksum() })
+}
+
+// clockFile returns the file that holds the offset of the new programs' clocks.
+func (s *site) clockFile() string { return filepath.Join(s.Dir, "clock") }
+
+// leaderSealsDay closes the day, and checks that the leader seals it unasked a day later. All members must
+// run the new program. It is a test's last step, since the test's own clients keep the real time.
+func (s *site) leaderSealsDay() {
+	s.t.Helper()
+	count := s.load.finish()
+	s.load.lanes[0].do(queue.CloseDay{})
+
+	var seal history.Seal
+	s.load.lanes[0].read(func(o *office.State) { seal, _, _ = history.File(&o.Queue) })
+	if seal.Count != count {
+		s.t.Fatalf("%d tickets were served, and the day to be sealed is %+v", count, seal)
+	}
+
+	s.write(s.clockFile(), "25h")
+	for _, m := range s.members {
+		s.until(m.name+" has the day that the leader sealed", func() bool { return m.hasDay(seal) })
+	}
+	s.checkLogs()
 }
 
 func (s *site) worksNextMorning() {

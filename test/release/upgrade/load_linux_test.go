@@ -99,8 +99,8 @@ func (l *load) nextDay() {
 	l.resume()
 }
 
-// closeDay pauses, closes the day, and waits until it is sealed. An old leader seals it at once. Today's
-// leader would wait 24 hours for a day that was closed so late, so the test asks for the seal too.
+// closeDay pauses, closes the day, and waits until it is sealed. Recent releases would wait 24 hours for
+// a day that was closed so late, and the old programs' clocks cannot be shifted. So the test asks for the seal.
 func (l *load) closeDay() {
 	l.site.t.Helper()
 	count, before := l.finish(), len(l.sealed)

@@ -51,7 +51,7 @@ func (m *machine) command(r release, args ...string) string {
 // spawn starts a subcommand of a release, whose output goes to the named log.
 func (m *machine) spawn(log string, r release, args ...string) *lab.Process {
 	m.site.t.Helper()
-	p, err := m.site.Start(log, nil, r.program(), append(args, m.file())...)
+	p, err := m.site.Start(log, []string{"OKIENKO_CLOCK=" + m.site.clockFile()}, r.program(), append(args, m.file())...)
 	m.site.must(err)
 	return p
 }

@@ -1,23 +1,30 @@
 package upgrade
 
 import (
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"testing"
 
 	"okienko/test/kit/namespace"
 )
 
-// release names one of the two programs, by the variable that holds its path.
+// release names one of the two programs, by the variable that names its folder.
 type release string
 
 const (
-	older release = "OKIENKO_OLD_MEMBER"
-	newer release = "OKIENKO_NEW_MEMBER"
+	older release = "OKIENKO_OLD_PROGRAMS"
+	newer release = "OKIENKO_PROGRAMS"
 )
 
-func (r release) program() string { return os.Getenv(string(r)) }
+var isPrevious = flag.Bool("previous", false, "the old program is of the previous release, which may run beside the new one")
+
+// isBuilt reports whether the test was given the release's program.
+func (r release) isBuilt() bool { return os.Getenv(string(r)) != "" }
+
+func (r release) program() string { return filepath.Join(os.Getenv(string(r)), "okienko-member") }
 
 func (r release) String() string {
 	if r == older {
@@ -30,7 +37,7 @@ func (r release) String() string {
 // every interface, wherever it listens.
 func TestMain(m *testing.M) {
 	switch {
-	case older.program() == "":
+	case !older.isBuilt():
 	case !namespace.Is():
 		code, err := namespace.Reexec()
 		if err != nil {

@@ -28,7 +28,7 @@ type site struct {
 // newMixedSite is like newSite, for a test that runs two releases side by side or goes back. Only
 // the previous release supports that.
 func newMixedSite(t *testing.T, members int) *site {
-	if older.program() != "" && os.Getenv("OKIENKO_OLD_IS_PREVIOUS") == "" {
+	if older.isBuilt() && !*isPrevious {
 		t.Skip("an office that skips a release upgrades all computers at once")
 	}
 	return newSite(t, members)
@@ -36,7 +36,7 @@ func newMixedSite(t *testing.T, members int) *site {
 
 // newSite founds an office, and returns when all members vote and the load runs.
 func newSite(t *testing.T, members int) *site {
-	if older.program() == "" {
+	if !older.isBuilt() {
 		t.Skip(`it needs the programs of two releases; "make test-upgrade" builds them`)
 	}
 	t.Parallel()

@@ -36,7 +36,7 @@ const smallWidth, smallHeight = 640, 360
 // longRun returns a lab, and the hall's program built with a clock that OKIENKO_CLOCK shifts.
 func longRun(t *testing.T) (l *lab.Lab, program string) {
 	if !*long || len(lab.Missing()) > 0 {
-		t.Skip(`it takes minutes; "make test-screens-month" runs it`)
+		t.Skip(`it takes minutes; "make long-run NAME=screens-month" runs it`)
 	}
 	l = newLab(t)
 	t.Cleanup(func() { readLogs(t, l.Dir) })

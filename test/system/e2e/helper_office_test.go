@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"cmp"
 	"context"
 	"image"
 	"os"
@@ -59,7 +58,10 @@ func programs(t testing.TB) string {
 	}
 	test, _, _ := strings.Cut(t.Name(), "/")
 	if _, asked := raceTests.Load(test); asked {
-		dir = cmp.Or(os.Getenv("OKIENKO_RACE_PROGRAMS"), dir)
+		withRace := filepath.Join(dir, "race") // only "make test-system" builds these
+		if _, err := os.Stat(withRace); err == nil {
+			dir = withRace
+		}
 	}
 	if missing := lab.Missing(); len(missing) > 0 {
 		t.Skipf("these programs are not installed: %v; \"make test-system\" installs them", missing)

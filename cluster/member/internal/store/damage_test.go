@@ -3,6 +3,7 @@ package store
 import (
 	"bytes"
 	"errors"
+	"flag"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -211,13 +212,13 @@ func outcome(t *testing.T, dir string) (string, string) {
 
 // TestDamagedFiles damages each file of a store in many ways. The store must be repaired, refused
 // with an explanation, or unaffected. It is never silently wrong, nothing hangs, and only the
-// checking child processes may crash. OKIENKO_LONG=1 tries many more positions and prints every
+// checking child processes may crash. -every-way tries many more positions and prints every
 // outcome.
 func TestDamagedFiles(t *testing.T) {
 	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	tries := 1
-	if long() {
+	if *everyWay {
 		tries = 12
 	}
 	closed, killed, older := matrixStores(t)
@@ -231,7 +232,7 @@ func TestDamagedFiles(t *testing.T) {
 				if strings.Contains(harm.name, "meta page") && file != logFile {
 					continue
 				}
-				if !long() && (f+h)%3 > 0 && file != logFile {
+				if !*everyWay && (f+h)%3 > 0 && file != logFile {
 					continue
 				}
 				for seed := range tries {
@@ -244,7 +245,7 @@ func TestDamagedFiles(t *testing.T) {
 					count[tell][got]++
 					if got == "WRONG" || got == "HUNG" || got == "DIED" || got == "refused" && why == "" {
 						t.Errorf("%s, %s (%d, closed: %t): %s: %s", file, harm.name, seed, base == closed, got, why)
-					} else if long() {
+					} else if *everyWay {
 						t.Logf("%s, %s (%d, closed: %t): %s: %s", file, harm.name, seed, base == closed, got, why)
 					}
 				}
@@ -254,7 +255,7 @@ func TestDamagedFiles(t *testing.T) {
 	t.Log("\n" + table(count))
 }
 
-func long() bool { return os.Getenv("OKIENKO_LONG") != "" }
+var everyWay = flag.Bool("every-way", false, "TestDamagedFiles tries many more positions, and prints every outcome")
 
 // harmed damages one file in a copy of the store base, and returns the outcome.
 func harmed(t *testing.T, base, older, file string, h harm, r *rand.Rand) (string, string) {

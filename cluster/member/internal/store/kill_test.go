@@ -3,13 +3,13 @@ package store
 import (
 	"bufio"
 	"errors"
+	"flag"
 	"fmt"
 	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"testing"
 	"time"
 
@@ -92,18 +92,16 @@ func (w *witness) hear(line string) error {
 	return nil
 }
 
+var kills = flag.Int("kills", 12, "how many writers TestKilledWriters kills")
+
 // TestKilledWriters repeatedly kills a process that writes a store. No acknowledged entry may be
-// lost or changed. OKIENKO_KILLS sets the number of kills.
+// lost or changed.
 func TestKilledWriters(t *testing.T) {
 	suite.System(t, "real processes and deadlines")
 	t.Parallel()
-	kills := 12
-	if n, err := strconv.Atoi(os.Getenv("OKIENKO_KILLS")); err == nil {
-		kills = n
-	}
 	dir := t.TempDir()
 	w := &witness{terms: make(map[uint64]uint64)}
-	for n := range kills {
+	for n := range *kills {
 		runAndKill(t, dir, w)
 		if err := checkStore(dir, true); err != nil {
 			t.Fatalf("kill %d: %v", n, err)
