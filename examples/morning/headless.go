@@ -95,7 +95,7 @@ func (m *morning) play(ctx context.Context) error {
 			{{"The manager looks at the morning and the month", m.showManagerPages}},
 		},
 		{
-			{{"The screens of four units, and the hall", m.showScreens}},
+			{{"The hall, and the screens of four units", m.showScreens}},
 			{
 				{"The leader loses its power, and the office goes on", m.killLeader},
 				{"The kiosk in each language, with contrast and large letters", m.showKioskModes},

@@ -105,9 +105,12 @@ func (m *morning) awaitPublished(ctx context.Context, id signage.ItemID) (state 
 	return state, item, err
 }
 
-// showScreens lets the hall's display stand in for a screen of each unit, and then shows a slide beside
-// the queue. That comes last, because the slide gives way to the recent call for some seconds.
+// showScreens shows a slide beside the queue, and then lets the hall's display stand in for a screen of each unit.
 func (m *morning) showScreens(ctx context.Context) error {
+	if err := m.captureSlide(ctx, "hall-beside", signage.Beside, screens.TownHall, "picnic"); err != nil {
+		return err
+	}
+
 	for _, screen := range []struct {
 		unit plan.UnitID
 		item signage.ItemID
@@ -121,7 +124,7 @@ func (m *morning) showScreens(ctx context.Context) error {
 			return err
 		}
 	}
-	return m.captureSlide(ctx, "hall-beside", signage.Beside, screens.TownHall, "picnic")
+	return nil
 }
 
 // captureSlide makes the hall's display a screen of unit that shows only the item id, and saves its
@@ -185,7 +188,7 @@ func (m *morning) awaitSlide(ctx context.Context, name string, edition signage.E
 // waitPainted waits until the display has painted a slide, which may happen after it reports showing it. It compares one
 // pixel of the footer with that of an empty slide of the same unit and style.
 func (m *morning) waitPainted(ctx context.Context, name string, style signage.Style, params slide.Params) error {
-	const inset = 20 // the pixel's distance from the slide's left and bottom edges
+	const inset = 20 // the pixel's distance from the slide's right and bottom edges
 	empty := signage.Slide{
 		Edition: signage.EditionID{Unit: params.Screen.Settings.Unit},
 		Content: signage.Content{Style: style},
@@ -198,7 +201,7 @@ func (m *morning) waitPainted(ctx context.Context, name string, style signage.St
 	y := blank.Rect.Dy() - inset
 	return lab.Until(ctx, name+" to be painted", func() bool {
 		picture, err := m.hall.Screenshot(ctx, name)
-		// The slide is at the display's right edge, since the queue may be to its left.
-		return err == nil && picture.RGBAAt(m.hall.Width-blank.Rect.Dx()+inset, y) == blank.RGBAAt(inset, y)
+		// The slide is at the display's right edge, and the queue to its left varies in width.
+		return err == nil && picture.RGBAAt(m.hall.Width-inset, y) == blank.RGBAAt(blank.Rect.Dx()-inset, y)
 	})
 }
