@@ -9,7 +9,7 @@ import (
 //   - A large gallery shows only a few pictures in each turn. So several rounds, called laps, are
 //     needed to show everything.
 //   - Frequent items, such as warnings, get extra turns. To make room for them, the long turns of
-//     other items are cut into pieces.
+//     other items are cut into pieces. playlist_urgent.go adds further turns for urgent items.
 //
 // A turn is one appearance of an item, and the rotation is the set of items that are shown now. For
 // example, a notice N and a gallery of six pictures give two laps: N G1-3, N G4-6. If a warning W is
@@ -45,17 +45,44 @@ func (r rotation) cycle(q Query) (c cycle) {
 		}
 	}
 
+	if slices.ContainsFunc(c.turns, Turn.isUrgent) {
+		return c.withUrgentHalf()
+	}
+	return c.withFrequentRepeats(c)
+}
+
+// withFrequentRepeats returns c with the extra turns that keep its frequent items from waiting long.
+// ordinary is the same cycle without any extra turns.
+func (c cycle) withFrequentRepeats(ordinary cycle) cycle {
+	isOutage := func(t Turn) bool { return t.isNearOutage() && !t.isUrgent() }
+	isOtherFrequent := func(t Turn) bool { return t.Often && !t.isPressing() }
+	urgent := ordinary.lapLength(Turn.isUrgent)
+
 	// Urgent items and outages are placed last, so that no other frequent item delays them. Between
 	// their repeats, the other items get at least the same time as they do. Between the repeats of
-	// other frequent items, they get twice the time.
-	isOtherFrequent := func(t Turn) bool { return t.Often && !t.isPressing() }
-	c = c.withRepeats(isOtherFrequent, 2 /* share */).withRepeats(Turn.isPressing, 1 /* share */)
+	// other frequent items, they get twice the time. An outage also waits while every urgent item
+	// has a turn, which takes twice their length if they have half of the time.
+	c = c.withRepeats(isOtherFrequent, 2*ordinary.lapLength(isOtherFrequent))
+	c = c.withRepeats(Turn.isUrgent, urgent)
+	c = c.withRepeats(isOutage, max(ordinary.lapLength(isOutage), 2*urgent))
 	c.turns = c.turns.withUrgentAsOftenAsOutages()
 	return c
 }
 
+// lapLength returns how long the selected turns take in an average lap.
+func (c cycle) lapLength(selects func(Turn) bool) (length time.Duration) {
+	for _, t := range c.turns {
+		if selects(t) {
+			length += t.Length()
+		}
+	}
+	return length / time.Duration(max(1, c.laps))
+}
+
+func (t Turn) isUrgent() bool { return t.Slides[0].Urgent }
+
 // isPressing reports whether t is the turn of an urgent item or of a frequent outage.
-func (t Turn) isPressing() bool { return t.Slides[0].Urgent || t.isNearOutage() }
+func (t Turn) isPressing() bool { return t.isUrgent() || t.isNearOutage() }
 
 // isNearOutage reports whether t is a frequent outage, which normally means one of today or
 // tomorrow.
@@ -86,27 +113,10 @@ func inPortions(slides []Slide) [][]Slide {
 }
 
 // withRepeats returns c with extra turns for the items that repeats selects. Between two turns of
-// such an item, the other items get about OftenEvery, or share times the length that the repeated
-// items have in one lap, whichever is more. share is a plain factor; it is a Duration only to be
-// multiplied.
-func (c cycle) withRepeats(repeats func(Turn) bool, share time.Duration) cycle {
-	var pieces, repeated Round
-	for _, t := range c.turns {
-		switch {
-		case repeats(t):
-			pieces = append(pieces, t)
-			repeated = append(repeated, t)
-		case t.isPressing(): // it is not repeated in this pass, but is never cut
-			pieces = append(pieces, t)
-		default:
-			pieces = append(pieces, t.inPieces()...)
-		}
-	}
-	if len(repeated) == 0 {
-		return cycle{pieces, c.laps}
-	}
-
-	gap := max(OftenEvery, share*repeated.Length()/time.Duration(c.laps))
+// such an item, the other items get about OftenEvery or minGap, whichever is more.
+func (c cycle) withRepeats(repeats func(Turn) bool, minGap time.Duration) cycle {
+	pieces := c.turns.inPieces(repeats)
+	gap := max(OftenEvery, minGap)
 	extraAfter := make([]Round, len(pieces)) // for each piece, the extra turns that follow it
 	for i, t := range pieces {
 		t.Again = true // t is a copy, which becomes the extra turn
@@ -116,13 +126,29 @@ func (c cycle) withRepeats(repeats func(Turn) bool, share time.Duration) cycle {
 			}
 		}
 	}
+	return cycle{pieces.withExtras(extraAfter), c.laps}
+}
 
-	c.turns = nil
-	for i, t := range pieces {
-		c.turns = append(c.turns, t)
-		c.turns = append(c.turns, extraAfter[i]...)
+// inPieces cuts the long turns of a round, to make room for extra turns. It never cuts the turns
+// that staysWhole selects, or those of urgent items and frequent outages.
+func (r Round) inPieces(staysWhole func(Turn) bool) (pieces Round) {
+	for _, t := range r {
+		if staysWhole(t) || t.isPressing() {
+			pieces = append(pieces, t)
+		} else {
+			pieces = append(pieces, t.inPieces()...)
+		}
 	}
-	return c
+	return pieces
+}
+
+// withExtras returns the round with the turns of extraAfter[i] inserted after each turn i.
+func (r Round) withExtras(extraAfter []Round) (all Round) {
+	for i, t := range r {
+		all = append(all, t)
+		all = append(all, extraAfter[i]...)
+	}
+	return all
 }
 
 // repeatPositions returns the indices of the turns after which r[own] is repeated, up to the next turn
@@ -175,7 +201,7 @@ func (r Round) withUrgentAsOftenAsOutages() Round {
 	result := slices.Clone(r)
 	for _, t := range r {
 		t.Again = true // t is a copy, which becomes the extra turn
-		for ; t.Slides[0].Urgent && turns[t.Item] < maxOutageTurns; turns[t.Item]++ {
+		for ; t.isUrgent() && turns[t.Item] < maxOutageTurns; turns[t.Item]++ {
 			result = slices.Insert(result, result.farthestFrom(t.Item)+1, t)
 		}
 	}

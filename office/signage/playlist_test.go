@@ -106,35 +106,24 @@ func TestAnUndatedOutageReturnsForTwoDaysAfterItIsPublishedOrConfirmed(t *testin
 	s.goesRound(once)
 }
 
-func TestAnUrgentItemCatchesUpWithAnOutageThatIsBetterPlaced(t *testing.T) {
-	seconds := func(n int) change { return func(e *signage.Edition) { e.Seconds = n } }
-	s := newScene(t)
-	s.publish("!", urgent)
-	s.publish("a", seconds(25))
-	s.publish("o", undatedOutage)
-	s.publish("b", seconds(25))
-	s.publish("c", seconds(70))
-	s.goesRound("!a!ob!oco")
-}
-
 func TestAnUrgentItemReturnsAtLeastAsOftenAsAnyOutage(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		s := newScene(t)
-		kinds := map[string]change{"!": urgent, "1": undatedOutage, "2": outage("23 07:00", "24 07:00")}
-		for _, id := range rapid.Permutation(strings.Split("!12abcdefg", "")).Draw(t, "order") {
+		kinds := map[string]change{"!": urgent, "?": urgent, "1": undatedOutage, "2": outage("23 07:00", "24 07:00")}
+		for _, id := range rapid.Permutation(strings.Split("!?12abcdef", "")).Draw(t, "order") {
 			kind, isPressing := kinds[id]
 			if !isPressing {
 				kind = func(e *signage.Edition) { e.Often = pick(t, false, false, false, true) }
 			}
-			s.publish(id, kind, func(e *signage.Edition) { e.Seconds = pick(t, 0, 25, 40, 70) })
+			s.publish(id, kind, func(e *signage.Edition) { e.Seconds = pick(t, 0, 25, 40, 70, 200) })
 		}
 
 		turns := map[signage.ItemID]int{}
 		for _, turn := range s.Signage.Round(s.query("foyer", s.now)) {
 			turns[turn.Item]++
 		}
-		if turns["!"] < max(turns["1"], turns["2"]) || len(turns) != 10 {
-			t.Fatalf("got the turns %v, want every item, and no outage more often than the urgent item", turns)
+		if min(turns["!"], turns["?"]) < max(turns["1"], turns["2"]) || len(turns) != 10 {
+			t.Fatalf("got the turns %v, want every item, and no outage more often than an urgent item", turns)
 		}
 	})
 }
