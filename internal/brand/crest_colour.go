@@ -11,6 +11,21 @@ func (id Identity) ProposedColour() Colour {
 	return Colour{}
 }
 
+// ColourOf returns the dominant colour of a picture, such as a poster, judging by a grid of its
+// pixels. It returns the zero Colour if the picture has only greys.
+func ColourOf(picture image.Image) Colour {
+	const side = 24 // of the grid
+
+	b := picture.Bounds()
+	grid := image.NewRGBA(image.Rect(0, 0, side, side))
+	for y := range side {
+		for x := range side {
+			grid.Set(x, y, picture.At(b.Min.X+(2*x+1)*b.Dx()/(2*side), b.Min.Y+(2*y+1)*b.Dy()/(2*side)))
+		}
+	}
+	return dominantColour(grid)
+}
+
 // dominantColour returns the commonest colour of the commonest hue. Gold counts for little, because
 // in a crest it is usually an ornament, and on a screen it would look like a call.
 func dominantColour(picture *image.RGBA) (best Colour) {

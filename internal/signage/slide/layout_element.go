@@ -5,6 +5,7 @@ import (
 	"image/color"
 	"math"
 
+	"okienko/internal/text/timescan"
 	"okienko/office/signage"
 )
 
@@ -30,6 +31,11 @@ func (r rect) inset(dx, dy float64) rect { return rect{r.x + dx, r.y + dy, r.w -
 
 func (r rect) overlaps(o rect) bool {
 	return r.x < o.right() && o.x < r.right() && r.y < o.bottom() && o.y < r.bottom()
+}
+
+// distanceTo returns the distance from the nearest point of r to a point.
+func (r rect) distanceTo(p point) float64 {
+	return math.Hypot(max(r.x-p.x, 0, p.x-r.right()), max(r.y-p.y, 0, p.y-r.bottom()))
 }
 
 // within returns r moved by as little as brings it into o.
@@ -63,6 +69,9 @@ type element struct {
 	size  float64
 	align float64
 
+	bold       []timescan.Span // the parts of a regular text that are bold
+	boldColour color.RGBA
+
 	headline bool
 	small    bool // small print, which need not be legible from the farthest seat
 	broken   bool // the line ends inside a word
@@ -70,6 +79,7 @@ type element struct {
 	omits []string // what the line's ellipsis stands for; see omission.go
 
 	outlines     [][]point // relative to the corner; all clockwise
+	zoom         float64   // by which the outlines are multiplied
 	picture      *signage.Media
 	crest        *image.RGBA
 	cropped      bool     // the picture covers the area
@@ -109,7 +119,7 @@ func shape(c color.RGBA, outlines ...[]point) element {
 			outline[i] = point{p.x - topLeft.x, p.y - topLeft.y}
 		}
 	}
-	return element{rect: rect{topLeft.x, topLeft.y, bottomRight.x - topLeft.x, bottomRight.y - topLeft.y}, colour: c, outlines: outlines}
+	return element{rect: rect{topLeft.x, topLeft.y, bottomRight.x - topLeft.x, bottomRight.y - topLeft.y}, colour: c, outlines: outlines, zoom: 1}
 }
 
 // stroke returns lines through points, with round ends and corners.

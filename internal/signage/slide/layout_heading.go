@@ -120,8 +120,8 @@ func (p *page) setWithHeading(heading, body block, maxScale float64) {
 }
 
 // titleSize returns the size of the title that has been set, or 0.
-func (p *page) titleSize() float64 {
-	for _, e := range p.elements {
+func (b box) titleSize() float64 {
+	for _, e := range b.elements {
 		if e.headline {
 			return e.size
 		}

@@ -22,6 +22,8 @@ type pictureShare struct {
 var (
 	withMessage = pictureShare{minShare: 0.36, maxShare: 0.56, maxLoss: 0.18} // the words matter most
 	withLabel   = pictureShare{minShare: 0.4, maxShare: 0.92, maxLoss: 0.06}  // the picture matters most
+
+	besidePoster = pictureShare{minShare: 0.4, maxShare: 0.62, maxLoss: 0.06} // the column of words must hold a whole date
 )
 
 // arrangement is a division of the free area.

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// piece is a block of text, and the width in which it needs only one line.
+// piece is a block, mostly of text, and the width in which it needs only one line.
 type piece struct {
 	block
 	width measure

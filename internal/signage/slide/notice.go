@@ -19,19 +19,27 @@ const optical = 0.4
 // notice is the template of a notice, and of any kind of content that has no template of its own.
 func (p *page) notice() {
 	const titleSteps = 2.1
+	if p.hasPaper() && !p.isDivided() && p.setWithLargeHeadline(titleSteps) {
+		return
+	}
+
 	headline := p.headline(titleSteps, p.foreground)
 	p.setDate(headline) // may take a part of the free area
-	message := p.noticeUnder(headline)
 
 	// A later page of a divided text has only a short reminder of the title. In the final layout,
 	// as opposed to the pager's trials, the whole title replaces the reminder if it fits.
 	if p.hasReminder(titleSteps) && p.TypeSize > 0 && !p.isTrial { // with room to spare, it has the whole title
-		whole := p.noticeUnder(bold(1.2, p.foreground).asHeadline().text(p.title()))
-		if p.fits(whole, p.padding(p.free), p.TypeSize) {
-			message = whole
+		whole := bold(1.2, p.foreground).asHeadline().text(p.title())
+		if p.fits(p.noticeUnder(whole), p.padding(p.free), p.TypeSize) {
+			headline = whole
 		}
 	}
-	p.setMessage(message)
+
+	if p.hasPaper() {
+		p.setSmallHead(p.noticeParts(headline))
+	} else {
+		p.setMessage(p.noticeUnder(headline))
+	}
 }
 
 // noticeUnder returns a notice's words under a headline. A passer-by does not reach the end of a

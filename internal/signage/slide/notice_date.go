@@ -110,6 +110,7 @@ func (p *page) setDateStrip(headline block) {
 	p.add(filled(strip, c.background, 0))
 	p.put(laid, strip.x+p.margin(), strip.y)
 	p.free = rest
+	p.hasDateBlock = true
 }
 
 // leavesRoomFor reports whether a message fits in what a date's block leaves free. While the pager
@@ -143,10 +144,15 @@ func (p *page) leafColours() colourPair {
 func (p *page) leafDay(day time.Time, steps float64) block {
 	const overlap = 0.12 // of the number's size
 	ink := p.leafColours().foreground
-	number := strconv.Itoa(day.Day())
-	// The month is cut from the whole date to keep its grammatical case: "stycznia", not "styczeń".
-	month := strings.Replace(i18n.DayOfMonth(p.lang, day), number, "", 1)
+	number, month := p.dayAndMonth(day)
 	return stack(-overlap*steps, bold(steps, ink).aligned(middle).line(number), bold(1.2, ink).aligned(middle).line(month))
+}
+
+// dayAndMonth returns a day's number and its month. The month is cut from the whole date to keep
+// its grammatical case: "stycznia", not "styczeń".
+func (p *page) dayAndMonth(day time.Time) (number, month string) {
+	number = strconv.Itoa(day.Day())
+	return number, strings.Replace(i18n.DayOfMonth(p.lang, day), number, "", 1)
 }
 
 // setLeaf fills a leaf with a date, and leaves the rest free. The date's size and the text's do not depend on each other.
@@ -166,5 +172,6 @@ func (p *page) setLeaf(date block, leaf, rest rect) bool {
 	p.add(filled(leaf, p.leafColours().background, 0))
 	p.put(laid, area.x, area.y+(area.h-laid.height)*optical)
 	p.free = rest
+	p.hasDateBlock = true
 	return true
 }

@@ -90,7 +90,9 @@ func TestADatedLongNoticeIsWholeAndLegibleOnEveryScreen(t *testing.T) {
 
 func TestTheDateComesBeforeALongTextAndAfterAShortOne(t *testing.T) {
 	for sentences, wantFirst := range map[int]bool{1: false, 5: true, 14: true} {
-		p := pagesOf(meeting(strings.Repeat(meetingSentence, sentences)), landscape)[0]
+		s := meeting(strings.Repeat(meetingSentence, sentences))
+		s.content.Style = signage.Light // in the coloured style, the date is always in the head
+		p := pagesOf(s, landscape)[0]
 		date, text := lineBeginning(p, "Wtorek, 22"), lineBeginning(p, "Mieszkańcy")
 		if isFirst := date.y < text.y; date.text == "" || isFirst != wantFirst {
 			t.Errorf("with %d sentences the page says %s, want the date first: %v", sentences, said(p), wantFirst)
@@ -118,7 +120,8 @@ func TestOnlyAFormalityStandsAboveTheHeadline(t *testing.T) {
 			s.content.At = 0
 		}
 		p := pagesOf(s, landscape)[0]
-		isAbove := lineBeginning(p, c.opening).y < lineBeginning(p, "Zebranie").y
+		opening, headline := lineBeginning(p, strings.Fields(c.opening)[0]), lineBeginning(p, "Zebranie")
+		isAbove := opening.y < headline.y && opening.x == headline.x
 		if isAbove != c.wantAbove || !saysAll(p, c.opening) || !saysAll(p, c.next) {
 			t.Errorf("the page says %s, want all words, and %q above the headline: %v", said(p), c.opening, c.wantAbove)
 		}

@@ -54,8 +54,13 @@ func (p *page) outage() {
 		defer func() { p.Pages = pages }()
 	}
 
-	when := clockSign.labelled(bold(1.05, p.accent), capitalize(p.period(p.Content)))
-	body := looseStack(0.45, 0.4, when, placeSign.labelled(bold(1, p.foreground), p.Content.Place), p.streets(), p.prose(p.text()))
+	period := capitalize(p.period(p.Content))
+	details := looseStack(0.45, 0.4, placeSign.labelled(bold(1, p.foreground), p.Content.Place), p.streets(), p.prose(p.text()))
+	if p.mayHaveTwoParts() && !p.isDivided() && p.setLargeHead(p.outageParts(topic.sign, topic.colourPair, period, details)) {
+		return
+	}
+
+	body := looseStack(0.45, 0.4, clockSign.labelled(bold(1.05, p.accent), period), details)
 	if !p.isWide() {
 		maxScale := 1.35
 		if p.isTall() {
@@ -75,6 +80,18 @@ func (p *page) outage() {
 		align = start
 	}
 	p.setAroundCode(looseStack(0.45, 0.2, p.headline(1.9, p.foreground), body), p.padding(rest), 1.45, align)
+}
+
+// outageParts returns an outage as a head in the colours of its topic, and a body.
+func (p *page) outageParts(sign pictogram, c colourPair, period string, details block) twoParts {
+	return twoParts{
+		badge:       piece{sign.in(c.foreground), steps(3.2)},
+		head:        stack(0.3, bold(2.1, c.foreground).asHeadline().text(p.title()), clockSign.labelled(bold(1.05, c.foreground), period)),
+		body:        details,
+		fieldColour: c.background,
+		ringColour:  white,
+		paperColour: p.background,
+	}
 }
 
 // outagePicture sets a picture, such as the map of a detour, with the outage's title and dates.

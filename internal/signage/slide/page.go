@@ -45,7 +45,10 @@ type page struct {
 	tableCache     *tableCache // nil outside a pager
 	isTrial        bool        // the pager only asks whether all fits at TypeSize; if not, step is 0
 
-	hasDateStrip bool // a notice's date stands in a strip at the top, and not among its words
+	finish finish // see finish.go
+
+	hasDateBlock bool // a notice's date stands on a leaf or a strip, or in a large head
+	hasDateStrip bool // it is a strip at the top, and the date is not repeated among the words
 
 	codeGrowth float64 // pixels added to each module of the QR code
 
@@ -73,6 +76,10 @@ func newPage(s signage.Slide, params Params, width, height int) *page {
 	showsLevels := s.Content.Kind == signage.Warnings || s.Content.Kind == signage.Air
 	if showsLevels && colours.isLight() { // a bright town's background would read as the colour of a warning's level
 		colours = params.palette(s.Edition.Unit, signage.Light)
+	}
+
+	if params.poster != nil {
+		colours = *params.poster
 	}
 
 	whole := rect{0, 0, float64(width), float64(height)}

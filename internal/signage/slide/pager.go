@@ -157,6 +157,7 @@ type pager struct {
 	params     Params
 	targetStep float64 // the step at which pages are filled
 	tableCache *tableCache
+	finish     finish // plain, except to choose the step of pages whose ends are settled
 }
 
 func newPager(s signage.Slide, on signage.Screen, zone *time.Location) pager {
@@ -195,6 +196,7 @@ func (g pager) layOut(from, to int, limit float64, trial bool) *page {
 	}
 	return laidOut(s, g.params, func(p *page) {
 		p.isTrial = trial
+		p.finish = g.finish
 		p.tableCache = g.tableCache
 		p.slide()
 	}, 0)
@@ -261,12 +263,20 @@ func (g pager) paging() paging {
 	return g.withRoomForTitle(g.evenPaging(ends))
 }
 
-// evenPaging evens out full pages, and finds the largest step that suits them all.
+// evenPaging evens out full pages, and finds the largest step that suits them all. That step leaves
+// room for the finish of a text, as far as the target step allows.
 func (g pager) evenPaging(ends []int) paging {
 	found := paging{ends: g.evenEnds(ends), step: math.Inf(1)}
+	finished := g
+	finished.finish = withSentences
+	isText := takesFinish(g.cut(0, 1).Content.Kind)
+
 	from := 0
 	for _, to := range found.ends {
 		found.step = min(found.step, max(g.targetStep, g.stepOf(from, to, found.step)))
+		if isText {
+			found.step = min(found.step, max(g.targetStep, finished.stepOf(from, to, found.step)))
+		}
 		from = to
 	}
 	return found

@@ -5,6 +5,7 @@ import (
 	"image/color"
 	"image/draw"
 	"math"
+	"slices"
 
 	"golang.org/x/image/font"
 	"golang.org/x/image/font/sfnt"
@@ -12,6 +13,7 @@ import (
 	"golang.org/x/image/vector"
 
 	"okienko/internal/brand"
+	"okienko/internal/text/timescan"
 	"okienko/internal/text/typeset"
 	"okienko/widgets/fonts"
 )
@@ -91,7 +93,7 @@ func (t *painter) shape(e element) {
 	for _, outline := range e.outlines {
 		to := t.raster.MoveTo
 		for _, p := range outline {
-			to(float32(p.x+e.x-left), float32(p.y+e.y-top))
+			to(float32(e.zoom*p.x+e.x-left), float32(e.zoom*p.y+e.y-top))
 			to = t.raster.LineTo
 		}
 		t.raster.ClosePath()
@@ -115,26 +117,33 @@ func (t *painter) drawMask(m *image.Alpha, at image.Point, c color.RGBA) {
 // text paints a line of text, with kerning, at quarter-pixel positions.
 func (t *painter) text(e element) {
 	type placed struct {
-		index sfnt.GlyphIndex
-		x     float64
+		face   face
+		colour color.RGBA
+		index  sfnt.GlyphIndex
+		x      float64
 	}
 
 	var line []placed
 	width := 0.0
-	for _, r := range e.text {
-		index, advance := e.face.Glyph(r)
-		if len(line) > 0 {
-			kern, _ := e.face.Font.Kern(&t.buf, line[len(line)-1].index, index, fixed.I(typeset.Em), font.HintingNone)
+	for at, r := range e.text {
+		f, colour := e.face, e.colour
+		if slices.ContainsFunc(e.bold, func(s timescan.Span) bool { return s.From <= at && at < s.To }) {
+			f, colour = semiBold(), e.boldColour
+		}
+
+		index, advance := f.Glyph(r)
+		if len(line) > 0 && line[len(line)-1].face == f {
+			kern, _ := f.Font.Kern(&t.buf, line[len(line)-1].index, index, fixed.I(typeset.Em), font.HintingNone)
 			width += min(0, float64(kern)/fontUnits/typeset.Em) * e.size // never wider than it was measured
 		}
-		line = append(line, placed{index, width})
+		line = append(line, placed{f, colour, index, width})
 		width += advance * e.size
 	}
 
 	baseline := int(math.Round(e.y + (e.h+fonts.CapHeight*e.size)/2))
 	for _, g := range line {
 		quarters := int((e.x + (e.w-width)*e.align + g.x) * quartersPerPixel)
-		t.drawMask(t.letter(letter{e.face, g.index, e.size, quarters % quartersPerPixel}), image.Pt(quarters/quartersPerPixel, baseline), e.colour)
+		t.drawMask(t.letter(letter{g.face, g.index, e.size, quarters % quartersPerPixel}), image.Pt(quarters/quartersPerPixel, baseline), g.colour)
 	}
 }
 

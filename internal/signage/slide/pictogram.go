@@ -51,9 +51,12 @@ func faceSign(mood float64) pictogram {
 
 // in returns the pictogram as a square as wide as its block.
 func (g pictogram) in(c color.RGBA) block {
+	onGrid := stroke(c, 2, g...) // once, since a block is laid out many times
 	return func(width float64, _ sizes) box {
-		k := width / 24
-		return box{width, []element{stroke(c, 2*k, g.scaled(k)...)}}
+		e, k := onGrid, width/24
+		e.rect = rect{k * e.x, k * e.y, k * e.w, k * e.h}
+		e.zoom = k
+		return box{width, []element{e}}
 	}
 }
 

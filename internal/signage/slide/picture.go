@@ -138,6 +138,11 @@ func (p *page) pictureSlide() {
 	const short = 40 // letters
 	caption := first(p.Content.Media).Caption.In(p.Variant)
 
+	if p.finish >= withDesign && isPosterWithText(p.Slide) {
+		p.setPosterWithText(caption)
+		return
+	}
+
 	// A page is a value, so this copy can undo an attempt.
 	before := *p
 

@@ -21,6 +21,8 @@ type Params struct {
 	Zone    *time.Location
 	Now     queue.Moment                            // only its minute counts; zero if unknown, and then no time is shown
 	Picture func(signage.File) (image.Image, error) // loads a picture; may be nil
+
+	poster *palette // if not nil, the colours that Draw has taken from the slide's poster
 }
 
 // Draw draws a slide in the size of the screen's zone. It fails if a picture cannot be loaded,
@@ -47,6 +49,13 @@ func Draw(s signage.Slide, params Params) (*image.RGBA, error) {
 	}
 	if err != nil {
 		return nil, fmt.Errorf("picture %.12s: %w", file.Sum, err)
+	}
+
+	if isPosterWithText(s) && s.Content.Style == signage.Coloured && !params.Screen.Settings.Contrast {
+		if colours, isColourful := params.posterPalette(picture); isColourful {
+			params.poster = &colours
+			p = compose(s, params)
+		}
 	}
 	return p.paint(picture), nil
 }
@@ -142,7 +151,7 @@ func compose(s signage.Slide, params Params) *page {
 		}
 	}
 
-	p = p.withLargerCode().withSubtitleStrip()
+	p = p.withLargerCode().finished().withSubtitleStrip()
 	p.shrinkSmallPrint()
 	return p
 }

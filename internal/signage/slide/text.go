@@ -6,6 +6,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"okienko/internal/text/timescan"
 )
 
 // minHeadlineScale is the least ratio of a headline's size to the size of ordinary text.
@@ -27,6 +29,9 @@ type style struct {
 	maxSize  float64 // if not 0, the pixels beyond which a headline grows only to stay larger than the rest
 
 	paragraphGap measure // if not nil, the least space between paragraphs
+
+	timeColour      color.RGBA // if set, days and hours are bold and in this colour
+	breaksSentences bool       // each sentence begins a paragraph
 }
 
 func light(steps float64, c color.RGBA) style { return style{face: regular(), steps: steps, colour: c} }
@@ -127,8 +132,8 @@ func (t style) text(text string) block {
 	// finely: tied words such as "ul. Polna", single words, parts of words, and letters (see
 	// text_wrap.go). oneLetter is the last, so as a length it covers the other three.
 	var widest [oneLetter]float64 // in ems, the widest run at each of them
-	for line := range strings.Lines(text) {
-		runs := t.face.paragraph(line)
+	for _, line := range t.typedLines(text) {
+		runs := t.runsOf(line)
 		// Several empty lines count as one. The text is trimmed, so its first line is never empty.
 		if len(runs) > 0 || len(paragraphs[len(paragraphs)-1]) > 0 {
 			paragraphs = append(paragraphs, runs)
@@ -150,6 +155,25 @@ func (t style) text(text string) block {
 		}
 		return t.paragraphs(paragraphs, width, size, s)
 	}
+}
+
+// typedLines returns the parts of a text that each begin a new line.
+func (t style) typedLines(text string) (lines []string) {
+	for line := range strings.Lines(text) {
+		if t.breaksSentences {
+			lines = append(lines, sentenceLines(line)...)
+		} else {
+			lines = append(lines, line)
+		}
+	}
+	return lines
+}
+
+func (t style) runsOf(line string) []run {
+	if t.timeColour.A != 0 {
+		return t.face.paragraphWithTimes(line)
+	}
+	return t.face.paragraph(line)
 }
 
 // sizeFor returns the size of a text in a width, given its widest run at each granularity.
@@ -202,6 +226,8 @@ func (t style) paragraphs(all [][]run, width, size float64, s sizes) (out box) {
 		e := t.at(text, rect{0, out.height, width, 0}, size)
 		if isCutHere {
 			e.omits = []string{lineText(slices.Concat(all...))}
+		} else {
+			t.embolden(&e, line)
 		}
 
 		// A word is broken if the next line begins with a single letter from its middle.
@@ -213,6 +239,25 @@ func (t style) paragraphs(all [][]run, width, size float64, s sizes) (out box) {
 		}
 	}
 	return out
+}
+
+// embolden marks the bold runs of a line in its element, which is aligned at the start, and widens
+// the element for them.
+func (t style) embolden(e *element, line []run) {
+	// Offsets count from the end, since lineText may drop a dot at the start.
+	to := len(e.text)
+	for _, r := range slices.Backward(line) {
+		from := max(0, to-len(r.text))
+		if r.isBold {
+			e.bold = append(e.bold, timescan.Span{From: from, To: to})
+			e.boldColour = t.timeColour
+			e.w += (r.width - t.face.width(r.text)) * e.size
+		}
+		to = from
+		if r.spaced {
+			to--
+		}
+	}
 }
 
 func capitalize(text string) string {

@@ -60,7 +60,7 @@ func allDigits(word string) bool { return word != "" && strings.Trim(word, "0123
 
 // endsSentence reports whether a sentence ends between two words. A short word with a dot is taken for an abbreviation.
 func endsSentence(word, next string) bool {
-	if initial, _ := utf8.DecodeRuneInString(next); !unicode.IsUpper(initial) {
+	if !beginsInUpperCase(next) {
 		return false
 	}
 	stem, dotted := strings.CutSuffix(word, ".")

@@ -42,6 +42,12 @@ func (p *page) prose(text string) block {
 	t := light(1, p.foreground).atMost(p.maxLines)
 	items := listMarker.FindAllStringSubmatchIndex(text, -1)
 	t.paragraphGap = p.paragraphGap
+	if p.finish >= withBoldTimes {
+		t.timeColour = p.accent
+	}
+	inItems := t // a list's item stays one paragraph
+	t.breaksSentences = p.finish >= withSentences
+
 	isList := len(items) > 1 || len(items) == 1 && p.isDivided() // its other items may be on another page
 	if !isList || p.maxLines > 0 {
 		return t.text(text)
@@ -76,7 +82,7 @@ func (p *page) prose(text string) block {
 			list = nil
 		}
 		words := text[at[wordsStart]:at[wordsEnd]]
-		item := beside(marker.line(markers[i]), indent, markerGap, start, t.text(words))
+		item := beside(marker.line(markers[i]), indent, markerGap, start, inItems.text(words))
 		width := sum(sum(indent, ems(markerGap)), t.widest(words))
 		list = append(list, listItem{listEntry{item, width}, utf8.RuneCountInString(words)})
 		from = at[itemEnd]
@@ -131,6 +137,11 @@ func endsParagraph(line, next []run) bool {
 func beginsInLowerCase(text string) bool {
 	initial, _ := utf8.DecodeRuneInString(strings.TrimSpace(text))
 	return unicode.IsLower(initial)
+}
+
+func beginsInUpperCase(word string) bool {
+	initial, _ := utf8.DecodeRuneInString(word)
+	return unicode.IsUpper(initial)
 }
 
 // remark sets an item's own text below a story, a warning or an event.

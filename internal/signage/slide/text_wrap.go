@@ -17,6 +17,7 @@ type run struct {
 	text        string
 	width       float64 // in ems
 	spaced      bool    // a space stands before it
+	isBold      bool    // it is a day or an hour in a regular text; see text_times.go
 	granularity granularity
 }
 
@@ -35,10 +36,17 @@ const noBreak = "\u00a0"
 // wordParts matches the parts of a word, such as "Bielsko-" and "Biała".
 var wordParts = regexp.MustCompile(`.{2,}?[-–/@_?&=]+|.+`)
 
-func (f face) runs(texts []string, g granularity) []run {
+func (f face) run(text string, g granularity, isBold bool) run {
+	if isBold {
+		f = semiBold()
+	}
+	return run{text: text, width: f.width(text), spaced: g <= oneWord, isBold: isBold, granularity: g}
+}
+
+func (f face) runs(texts []string, g granularity, areBold bool) []run {
 	all := make([]run, len(texts))
 	for i, text := range texts {
-		all[i] = run{text: text, width: f.width(text), spaced: g <= oneWord, granularity: g}
+		all[i] = f.run(text, g, areBold)
 	}
 	return all
 }
@@ -52,15 +60,15 @@ func (f face) split(r run, width float64) []run {
 		if len(texts) > 2 {
 			// Words are freed from the front until the rest fits, or only two are left: "na ul. Polnej" becomes "na" and "ul. Polnej".
 			rest := func(from int) string { return strings.Join(texts[from:], noBreak) }
-			freed := 1 + sort.Search(len(texts)-3, func(i int) bool { return f.width(rest(1+i)) <= width })
-			return f.runs(append(texts[:freed:freed], rest(freed)), tiedWords)
+			freed := 1 + sort.Search(len(texts)-3, func(i int) bool { return f.run(rest(1+i), tiedWords, r.isBold).width <= width })
+			return f.runs(append(texts[:freed:freed], rest(freed)), tiedWords, r.isBold)
 		}
 	case oneWord:
 		texts = wordParts.FindAllString(r.text, -1)
 	default:
 		texts = strings.Split(r.text, "")
 	}
-	parts := f.runs(texts, r.granularity+1)
+	parts := f.runs(texts, r.granularity+1, r.isBold)
 	parts[0].spaced = r.spaced
 	return parts
 }
@@ -78,7 +86,7 @@ func (f face) widestRun(runs []run, g granularity) (ems float64) {
 
 // paragraph measures the words of a text. Typed no-break spaces are not kept, as pasted text is full of them.
 func (f face) paragraph(text string) []run {
-	return f.runs(typeset.TiedWords(text, keepsTogether), tiedWords)
+	return f.runs(typeset.TiedWords(text, keepsTogether), tiedWords, false /* areBold */)
 }
 
 // longestWord returns the width, in ems, of the widest part of a text that should not be broken.
