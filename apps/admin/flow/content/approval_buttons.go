@@ -3,6 +3,7 @@ package content
 import (
 	"slices"
 
+	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -80,4 +81,36 @@ func (ov *officeView) onlyPassesOn(c signage.Command, i signage.Item) bool {
 		return false
 	}
 	return slices.ContainsFunc(ov.signage.Awaited(ov.plan, i), func(u plan.UnitID) bool { return !slices.Contains(a.For.All(), u) })
+}
+
+// leavesWeb reports whether a withdrawal takes an item off the web.
+func leavesWeb(c signage.WithdrawItem, item signage.Item) bool {
+	return item.WebEdition() != nil && (c.For == nil || slices.Contains(c.For.All(), item.Unit))
+}
+
+// commandDoneText returns the notice of success for a command about a stored item. id is the ID of
+// the command's button. The notice mentions the web where the usual text mentions only screens.
+func (ov *officeView) commandDoneText(id string, c signage.Command, item signage.Item) phrase.Text {
+	e := item.Edition()
+	onScreens := ov.doneText(id, e)
+	withWeb := phrase.T("onweb.done."+id, "Title", ov.localize(titleOf(e)))
+
+	switch c := c.(type) {
+	case signage.WithdrawItem:
+		if leavesWeb(c, item) {
+			return ov.withPredecessorsEnd(withWeb, item)
+		}
+		return ov.withPredecessorsEnd(onScreens, item)
+	case signage.DeleteItem:
+		return ov.withPredecessorsEnd(onScreens, item)
+	}
+
+	publishesWhole := id == "approve" || id == "hang_again"
+	if publishesWhole && ov.isShownNowhere(e) {
+		return ov.doneText(nowhereID, e)
+	}
+	if id == "hang_again" && len(e.Audience.Web) > 0 {
+		return withWeb
+	}
+	return onScreens
 }

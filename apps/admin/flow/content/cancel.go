@@ -30,36 +30,61 @@ func (pb *itemPages) cancelButton(item signage.Item, restore bool) []screen.Item
 	})}
 }
 
-// cancelledNote adds a warning that says which parts of an item are cancelled. If row is the key of
-// a programme's row, the warning covers only that row.
+// cancelledPart says how much of an item is cancelled.
+type cancelledPart int
+
+const (
+	nothingCancelled cancelledPart = iota
+	rowsCancelled                  // some events of a programme
+	dayCancelled                   // one day of an item that goes on
+	shownCancelled                 // the whole item, which the screens still show with the mark
+	justCancelled                  // the row that was asked about, or an item that is not shown
+)
+
+// cancellationOf returns how much of an item is cancelled, and its cancelled rows. If row is the key
+// of a programme's row, the other rows do not count.
+func (ov *officeView) cancellationOf(item signage.Item, row string) (cancelledPart, []signage.Announcement) {
+	rows := slices.DeleteFunc(ov.announced.Rows(item), func(a signage.Announcement) bool {
+		return !a.IsCancelled() || row != "" && cancelform.Key(a) != row
+	})
+
+	e := cmp.Or(item.Live, item.Draft)
+	switch {
+	case len(rows) > 0 && row == "":
+		return rowsCancelled, rows
+	case item.HasCancelledDay(e):
+		return dayCancelled, rows
+	case item.IsCancelled(item.Live) && item.End(e) > ov.now:
+		return shownCancelled, rows
+	case item.IsCancelled(e) || len(rows) > 0:
+		return justCancelled, rows
+	}
+	return nothingCancelled, nil
+}
+
+// cancelledNote adds a warning that says which parts of an item are cancelled, or whether one row is.
 func (pb *itemPages) cancelledNote(id signage.ItemID, row string, buttons ...screen.Item) {
 	item, known := pb.office.signage.Item(id)
 	if !known {
 		return
 	}
 
-	e := cmp.Or(item.Live, item.Draft)
-
-	// A programme is a list of events, whose rows can be cancelled one by one. rows keeps the
-	// cancelled rows that the warning is about.
-	rows := slices.DeleteFunc(pb.office.announced.Rows(item), func(a signage.Announcement) bool {
-		if !a.IsCancelled() {
-			return true
-		}
-		return row != "" && cancelform.Key(a) != row
-	})
-
-	switch end := item.End(e); {
-	case len(rows) > 0 && row == "": // some rows of a programme
-		pb.Warning(phrase.T("calloff.rows", "Names", pb.office.joinFew(builder.Map(rows, pb.office.announced.DatedTitle))), buttons...)
-	case item.HasCancelledDay(e): // one day of an item that goes on
+	switch part, rows := pb.office.cancellationOf(item, row); part {
+	case rowsCancelled:
+		names := pb.office.joinFew(builder.Map(rows, pb.office.announced.DatedTitle))
+		pb.Warning(phrase.T("calloff.rows", "Names", names), buttons...)
+	case dayCancelled:
 		pb.Warning(pb.office.cancelledDayText("calloff.standing.marked", item), buttons...)
-	case item.IsCancelled(item.Live) && end > pb.office.now: // the whole item, which the screens still show
-		pb.Warning(phrase.T("calloff.marked_until", "Day", pb.office.momentInSentence(end, dayEnd)), buttons...)
-	case item.IsCancelled(e), len(rows) > 0, len(buttons) > 0: // anything else; the buttons need a note to appear in
+	case shownCancelled:
+		lastDay := pb.office.momentInSentence(item.End(item.Live), dayEnd)
+		pb.Warning(phrase.T("calloff.marked_until", "Day", lastDay), buttons...)
+	case justCancelled:
 		pb.Warning(phrase.T("calloff.marked"), buttons...)
+	case nothingCancelled:
+		if len(buttons) > 0 { // they need a note to appear in
+			pb.Warning(phrase.T("calloff.marked"), buttons...)
+		}
 	}
-
 	pb.remarksNote(item, row)
 }
 
@@ -83,23 +108,7 @@ func (pb *itemPages) cancelPage() {
 	pb.remarkField(form)
 
 	pb.FooterButton(pb.Back(pb.route.back), page.BackKey)
-	pb.PrimaryButton(pb.Button("mark", form.Label(), func() {
-		// text is the notice of success if ok is true, and otherwise says why there is no command.
-		c, text, ok := form.Command(pb.office.announced)
-		remark, remarkErr := pb.office.remarkOf(form)
-		c, dayErr := pb.office.withOneDay(pb.office.withRemark(c, remark), form)
-
-		switch {
-		case !ok:
-			pb.route.nav.Warn(text)
-		case !dayErr.Empty():
-			pb.route.nav.Warn(dayErr)
-		case !remarkErr.Empty():
-			pb.route.nav.Warn(remarkErr)
-		default:
-			pb.sender.send(c, signage.Ref{}, text)
-		}
-	}), mainKey)
+	pb.PrimaryButton(pb.Button("mark", form.Label(), func() { pb.sendCancellation(form) }), mainKey)
 
 	pb.Page.Focus = builder.BackID
 	// The focus goes to the list of dates if the form has one, or else to the list of other items.
@@ -107,6 +116,27 @@ func (pb *itemPages) cancelPage() {
 		if _, found := pb.Page.Block(list); found {
 			pb.Page.Focus = list
 		}
+	}
+}
+
+// sendCancellation sends the form's command, or says what is wrong with the form.
+func (pb *itemPages) sendCancellation(form *cancelform.Form) {
+	// text is the notice of success if ok is true, and otherwise says why there is no command.
+	c, text, ok := form.Command(pb.office.announced)
+	if !ok {
+		pb.route.nav.Warn(text)
+		return
+	}
+
+	remark, wrongRemark := pb.office.remarkOf(form)
+	c, wrongDay := pb.office.withOneDay(pb.office.withRemark(c, remark), form)
+	switch {
+	case !wrongDay.Empty():
+		pb.route.nav.Warn(wrongDay)
+	case !wrongRemark.Empty():
+		pb.route.nav.Warn(wrongRemark)
+	default:
+		pb.sender.send(c, signage.Ref{}, text)
 	}
 }
 

@@ -61,17 +61,6 @@ func (ov *officeView) withRemark(c signage.CancelItems, remark string) signage.C
 	return c
 }
 
-func (ov *officeView) mayPublish(u plan.UnitID) bool { return ov.may(plan.PublishContent, u) }
-
-// publishable returns the given units in which the user may publish. It modifies the slice.
-func (ov *officeView) publishable(units []plan.UnitID) []plan.UnitID {
-	return slices.DeleteFunc(units, func(u plan.UnitID) bool { return !ov.mayPublish(u) })
-}
-
-func (ov *officeView) unitNames(units []plan.UnitID) string {
-	return ov.joinFew(builder.Map(units, ov.unitName))
-}
-
 // unitsToDecideRemarks returns the units for which the user has yet to approve or decline an item's
 // remarks.
 func (ov *officeView) unitsToDecideRemarks(i signage.Item) (units []plan.UnitID) {

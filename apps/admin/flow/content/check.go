@@ -111,28 +111,25 @@ func (pb *editorPages) promptNote() {
 	if checks.open == "" {
 		return
 	}
-
-	for _, prompt := range pb.editor.pendingPrompts() {
-		if prompt.id != checks.open {
-			continue
-		}
-
-		answer := func(id string, label phrase.Text, change func()) screen.Item {
-			return pb.Button(prompt.id+id, label, func() {
-				change()
-				checks.open = ""
-				pb.editor.markChanged()
-				pb.saver.save(pb.editor.furthestPhase())
-			})
-		}
-
-		fix := pb.Button(prompt.id+"_edit", phrase.T("editor.do.correct"), func() { pb.focusMismatch(prompt.manualFix) })
-		if prompt.fix != nil {
-			fix = answer("_yes", prompt.fixLabel, prompt.fix)
-		}
-		keep := answer("_no", prompt.keepLabel, func() { checks.dismissed = append(slices.Clip(checks.dismissed), prompt.id) })
-		pb.Warning(prompt.text, fix, keep)
+	pending := pb.editor.pendingPrompts()
+	at := slices.IndexFunc(pending, func(q textPrompt) bool { return q.id == checks.open })
+	if at < 0 { // the user has fixed the item by hand
+		return
 	}
+	prompt := pending[at]
+
+	fix := pb.Button(prompt.id+"_edit", phrase.T("editor.do.correct"), func() { pb.focusMismatch(prompt.manualFix) })
+	if prompt.fix != nil {
+		fix = pb.answerButton(prompt.id+"_yes", prompt.fixLabel, func() {
+			prompt.fix()
+			checks.open = ""
+		})
+	}
+	keep := pb.answerButton(prompt.id+"_no", prompt.keepLabel, func() {
+		checks.dismissed = append(slices.Clip(checks.dismissed), prompt.id)
+		checks.open = ""
+	})
+	pb.Warning(prompt.text, fix, keep)
 }
 
 // answerButton returns a button that changes the edited item, and then goes on publishing it.

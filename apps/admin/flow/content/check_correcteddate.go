@@ -3,11 +3,8 @@ package content
 import (
 	"cmp"
 	"slices"
-	"strings"
 
-	"okienko/internal/text/periodtext"
-	"okienko/internal/text/phrase"
-	"okienko/internal/ui/screen"
+	"okienko/office/calendar"
 	"okienko/office/signage"
 )
 
@@ -65,50 +62,57 @@ func (ov *officeView) typedDate(e *signage.Edition) string {
 }
 
 // wordsAheadOfDate finds text in which the user has replaced a day or an hour of the item's date,
-// while the date field still has the old value. The result's newDate is the date with the same
-// replacements. For example, the text went from "at 17:00" to "at 18:00", and the event still
-// begins at 17:00.
-func (it editedItem) wordsAheadOfDate() (words dateMismatch, found bool) {
+// while the date field still has the old value. For example, the text went from "at 17:00" to "at
+// 18:00", and the event still begins at 17:00.
+func (it editedItem) wordsAheadOfDate() (dateMismatch, bool) {
 	e := &it.buffer.Edition
-	typed := it.office.typedDate(e)
-	current := it.office.namedTimes(typed)
-
-	// repeated has the times that the old text may have repeated, and current the times that the
-	// date field has now. They differ if the date field has changed too, as when the user corrects
-	// the hour a second time. The earlier edition's times are used only if they have days and hours
-	// in the same positions, so that one index serves both lists.
-	repeated := current
+	field := dateField{text: it.office.typedDate(e), isEvent: hasEvent(&e.Content)}
 	if earlier := it.earlierEdition(); earlier != nil {
-		if times := it.office.namedTimes(it.office.typedDate(earlier)); slices.EqualFunc(times, current, isSameKind) {
-			repeated = times
-		}
+		field.earlierText = it.office.typedDate(earlier)
 	}
 
-	corrected := slices.Clone(current)
-	for _, text := range it.rewordings() {
+	newDate, quote := field.correctedBy(it.rewordings(), it.office.dateOf(it.office.now))
+	return dateMismatch{quote: quote, newDate: newDate}, quote != ""
+}
+
+// dateField is the date that a text may repeat, as it would be typed.
+type dateField struct {
+	text        string
+	earlierText string // in the edition that is being corrected, if any
+	isEvent     bool   // otherwise it is only the last day on the screens
+}
+
+// correctedBy returns the field's text with the replacements that the user has made in some texts, and
+// quotes the last of them. The quote is empty if no replacement concerns the field.
+func (f dateField) correctedBy(texts []rewording, today calendar.Date) (corrected, quote string) {
+	// The old text repeated the earlier date, which differs from the current one when the user
+	// corrects the hour a second time. It is used only if it has days and hours in the same
+	// positions, so that one index serves both lists.
+	current := namedTimes(f.text, today)
+	repeated := namedTimes(f.earlierText, today)
+	if !slices.EqualFunc(repeated, current, isSameKind) {
+		repeated = current
+	}
+
+	result := slices.Clone(current)
+	for _, text := range texts {
 		if text.was == text.is {
 			continue
 		}
 
-		named := it.office.namedTimes(text.is)
-		for _, r := range replacements(it.office.namedTimes(text.was), named) {
-			// In an item without an event, the date is only its last day on the screens. The text
-			// may name that day with or without "until", so that word is ignored.
-			r.old.isUntil = r.old.isUntil && hasEvent(&e.Content)
-			i := indexInPeriod(repeated, r.old)
+		named := namedTimes(text.is, today)
+		for _, r := range replacements(namedTimes(text.was, today), named) {
+			// A text may name the last day on the screens with or without "until".
+			r.old.isUntil = r.old.isUntil && f.isEvent
 
-			// Nothing lags if the replaced time was not in the date, or the text still names the
-			// date's value.
-			if i < 0 || isNamed(named, current[i].value) {
-				continue
+			// The field lags if it had the replaced time, and the text no longer names its value.
+			if i := indexInPeriod(repeated, r.old); i >= 0 && !isNamed(named, current[i].value) {
+				result[i].value = r.new.value
+				quote = excerpt(text.is, r.new.at)
 			}
-			corrected[i].value = r.new.value
-			words.quote = excerpt(text.is, r.new.at)
 		}
 	}
-
-	words.newDate = withValues(typed, corrected)
-	return words, words.quote != ""
+	return withValues(f.text, result), quote
 }
 
 func isSameKind(a, b namedTime) bool { return a.isHour == b.isHour }
@@ -121,78 +125,4 @@ func withValues(text string, times []namedTime) string {
 		text = text[:t.at.From] + t.value + text[t.at.To:]
 	}
 	return text
-}
-
-// oldHourIn finds text in a field that still names the event's earlier hour.
-func (it editedItem) oldHourIn(f variantField) (dateMismatch, bool) {
-	earlier, text := it.earlierEdition(), *f.value
-	if earlier == nil || text == "" {
-		return dateMismatch{}, false
-	}
-
-	before := it.office.namedTimes(it.office.typedPeriod(earlier.Content))
-	after := it.office.namedTimes(it.office.typedPeriod(it.buffer.Edition.Content))
-	for _, r := range replacements(before, after) {
-		named := it.office.namedTimes(text)
-
-		// The field must name the old hour in the role that it had in the old date, as a beginning
-		// or an end. A field that also names the new hour is taken to announce the change.
-		i := slices.IndexFunc(named, func(t namedTime) bool { return t.value == r.old.value && indexInPeriod(before, t) >= 0 })
-		if !r.old.isHour || i < 0 || isNamed(named, r.new.value) {
-			continue
-		}
-
-		at, hour := named[i].at, r.new.value
-
-		// The new hour is written as the old one was: "18.00" or "18:00".
-		if strings.Contains(at.In(text), ".") {
-			hour = strings.Replace(hour, ":", ".", 1)
-		}
-		return it.mismatchAt(f, at, hour), true
-	}
-	return dateMismatch{}, false
-}
-
-// laggingDateNote warns that the text has a new date and the date field has the old one.
-func (pb *editorPages) laggingDateNote() {
-	words, found := pb.editor.wordsAheadOfDate()
-	if !found {
-		return
-	}
-
-	e := &pb.editor.buffer.Edition
-	key, fixButton := "showtime.old_end", pb.endAsInWords
-	if hasEvent(&e.Content) {
-		key, fixButton = "showtime.old_date", pb.eventAsInWords
-	}
-	pb.Warning(phrase.T(key, "Words", words.quote, "When", pb.office.typedDate(e)), fixButton(words.newDate))
-}
-
-const asInWordsID = "date_as_words"
-
-// eventAsInWords returns the button that gives the event a new period. If that makes no sense, as
-// when it would begin after its end, the button only leads to the field.
-func (pb *editorPages) eventAsInWords(period string) screen.Item {
-	ed, c := pb.editor, pb.editor.buffer.Edition.Content
-	event, isRead := periodtext.Parse(c, period, pb.office.local(pb.office.now))
-	becomesOvernight := periodtext.PartsOf(c, pb.office.zone).IsOneDay() && !periodtext.PartsOf(event, pb.office.zone).IsOneDay()
-	if !isRead || becomesOvernight {
-		field := dateMismatch{variant: ed.mainVariant(), field: "at"}
-		return pb.Button(asInWordsID, phrase.T("editor.do.correct"), func() { pb.focusMismatch(field) })
-	}
-
-	return pb.Button(asInWordsID, phrase.T("showtime.change_to", "When", pb.office.typedPeriod(event)), func() {
-		ed.setEvent(event)
-		delete(ed.buffer.Typed, "at")
-		ed.markChanged()
-	})
-}
-
-// endAsInWords returns the button that makes lastDay the item's last day on the screens.
-func (pb *editorPages) endAsInWords(lastDay string) screen.Item {
-	end, _ := pb.office.readMoment(lastDay, dayEnd)
-	return pb.Button(asInWordsID, phrase.T("showtime.change_to", "When", lastDay), func() {
-		pb.editor.buffer.chooseEnd(end)
-		pb.editor.markChanged()
-	})
 }

@@ -11,9 +11,9 @@ import (
 	"okienko/office/signage"
 )
 
-// Some items get their end automatically: from the event's date, or from the last row of a
-// programme, which is a list of events. This file prevents that when the text names a later day. It
-// also notices when the user postpones an item's end and forgets the event's date.
+// An item usually gets its end from its event's date. This file prevents that when the text names a
+// later day, so that publishing asks instead. It also notices when the user postpones an item's end
+// and forgets the event's date.
 //
 // An item has two ends: Content.Until ends the event, and Schedule.Until takes the item off the
 // screens. Zero means none. Ends are exclusive, so a last day ends at the following midnight, and

@@ -8,16 +8,14 @@ import (
 	"unicode"
 
 	"okienko/internal/text/i18n"
-	"okienko/internal/text/phrase"
 	"okienko/internal/text/timescan"
-	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
 	"okienko/office/signage"
 )
 
 // When the user moves an event, its title and text may still name the old day or hour. This file
-// finds such text in every variant (a language, or easy-to-read wording), warns about it, and offers
-// to write the new day. The old day comes from the edition that is being corrected or was copied.
+// finds such text in every variant (a language, or easy-to-read wording), and proposes its new wording.
+// The old day comes from the edition that is being corrected or was copied.
 
 // dateMismatch is a part of the edited item's text that disagrees with its date. Usually the text
 // names a day or an hour that the date no longer has.
@@ -165,82 +163,32 @@ func (ov *officeView) newDayFor(text string, m dayMove, lang string) string {
 	return day + beforeYear + strconv.Itoa(m.to.Year) + afterYear
 }
 
-// writeNewDay replaces the old day in every field of a variant for which there is a proposal.
-func (ed *editor) writeNewDay(v signage.Variant) {
-	fields := ed.shownFields()
-	for _, words := range ed.oldDayWords() {
-		for _, f := range fields {
-			isItsField := words.variant == v && f.variant == v && f.name == words.field && *f.value == words.was
-			if isItsField && words.newDay != "" {
-				ed.buffer.write(f.textField, words.rewritten)
-				ed.markChanged()
-			}
-		}
+// oldHourIn finds text in a field that still names the event's earlier hour.
+func (it editedItem) oldHourIn(f variantField) (dateMismatch, bool) {
+	earlier, text := it.earlierEdition(), *f.value
+	if earlier == nil || text == "" {
+		return dateMismatch{}, false
 	}
-}
 
-// dateMismatches returns the texts that lag behind the item's date, and any that is ahead of it.
-func (it editedItem) dateMismatches() []dateMismatch {
-	all := it.oldDayWords()
-	if ahead, found := it.wordsAheadOfDate(); found {
-		all = append(all, ahead)
-	}
-	return all
-}
+	before := it.office.namedTimes(it.office.typedPeriod(earlier.Content))
+	after := it.office.namedTimes(it.office.typedPeriod(it.buffer.Edition.Content))
+	for _, r := range replacements(before, after) {
+		named := it.office.namedTimes(text)
 
-// hasUnseenMismatch reports whether there is a mismatch at which publishing has not stopped yet.
-func (it editedItem) hasUnseenMismatch() bool {
-	return slices.ContainsFunc(it.dateMismatches(), func(w dateMismatch) bool { return !slices.Contains(it.buffer.checks.seenMismatches, w) })
-}
-
-// stopAtMismatch stops publishing once. The text may be right, so a second try goes through.
-func (sv *saver) stopAtMismatch() {
-	sv.editor.buffer.checks.seenMismatches = sv.editor.dateMismatches()
-	sv.stopAtNote(phrase.T("showtime.check_words"))
-}
-
-// mismatchNote quotes the mismatches, with one button for each variant whose text lags.
-func (pb *editorPages) mismatchNote() {
-	pb.laggingDateNote()
-
-	var quotes []string
-	var buttons []screen.Item
-	all := pb.editor.oldDayWords()
-	for i, mismatch := range all {
-		quotes = append(quotes, pb.office.localize(phrase.T("showtime.quoted", "Words", mismatch.quote)))
-
-		// The mismatches are sorted by variant, and only the first of each variant gets a button.
-		if i > 0 && all[i-1].variant == mismatch.variant {
+		// The field must name the old hour in the role that it had in the old date, as a beginning
+		// or an end. A field that also names the new hour is taken to announce the change.
+		i := slices.IndexFunc(named, func(t namedTime) bool { return t.value == r.old.value && indexInPeriod(before, t) >= 0 })
+		if !r.old.isHour || i < 0 || isNamed(named, r.new.value) {
 			continue
 		}
 
-		label := phrase.T("editor.do.correct")
-		if mismatch.variant != pb.editor.mainVariant() {
-			label = phrase.T("showtime.correct_in", "Variant", pb.office.localize(variantName(mismatch.variant)))
-		}
-		if mismatch.newDay != "" {
-			label = phrase.T("wordcheck.write", "Day", mismatch.newDay)
-		}
-		buttons = append(buttons, pb.Button("old_words:"+string(mismatch.variant), label, func() {
-			pb.editor.writeNewDay(mismatch.variant)
-			pb.focusMismatch(mismatch)
-		}))
-	}
+		at, hour := named[i].at, r.new.value
 
-	if len(all) > 0 {
-		pb.Warning(phrase.T("showtime.old_words", "Words", pb.office.joinFew(quotes)), buttons...)
+		// The new hour is written as the old one was: "18.00" or "18:00".
+		if strings.Contains(at.In(text), ".") {
+			hour = strings.Replace(hour, ":", ".", 1)
+		}
+		return it.mismatchAt(f, at, hour), true
 	}
-}
-
-// focusMismatch opens the tab of a mismatch and puts the cursor into its field.
-func (pb *editorPages) focusMismatch(mismatch dateMismatch) {
-	if mismatch.variant == pb.editor.mainVariant() {
-		pb.preview.showTab(contentTab)
-		pb.route.focus = mismatch.field
-	} else {
-		pb.editor.buffer.Variant = mismatch.variant
-		pb.preview.showTab(languageTab)
-		pb.route.focus = mismatch.field + ":" + string(mismatch.variant)
-	}
-	pb.route.focusCount++
+	return dateMismatch{}, false
 }

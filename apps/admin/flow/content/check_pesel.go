@@ -115,7 +115,6 @@ func (ov *officeView) peselProblem(text string) phrase.Text {
 // the language in which the number is written, and the preview to its page.
 func (sv *saver) stopAtPESEL() {
 	c := &sv.editor.buffer.Edition.Content
-	today := sv.office.local(sv.office.now)
 	number := sv.office.peselIn(c)
 	if number == "" { // it is in the record of the consent
 		problem := sv.office.peselProblem(sv.editor.buffer.Edition.Consent.Record)
@@ -124,19 +123,24 @@ func (sv *saver) stopAtPESEL() {
 	}
 
 	at := Position{Tab: contentTab}
-	for _, variant := range signage.VariantsIn(c.Main()) {
-		hasNumber := func(text *signage.Text) bool { return findPESEL(today, text.Own(variant)) == number }
-		if slices.ContainsFunc(textsOf(c), hasNumber) {
-			if variant != c.Main() {
-				at = Position{Tab: languageTab, Variant: variant}
-			}
-			break
-		}
+	if v := variantWithPESEL(c, number, sv.office.local(sv.office.now)); v != c.Main() {
+		at = Position{Tab: languageTab, Variant: v}
 	}
-
 	sv.showField(at, "", sv.office.peselProblem(number))
 
 	all, _ := sv.preview.slides(sv.editor.buffer.item())
 	showsNumber := func(s signage.Slide) bool { return sv.office.peselIn(&s.Content) == number }
 	sv.preview.slide = max(0, slices.IndexFunc(all, showsNumber))
+}
+
+// variantWithPESEL returns the first variant, such as a language, whose texts have a PESEL number. If
+// the number is in no text that can be translated, that is the item's own language.
+func variantWithPESEL(c *signage.Content, number string, today time.Time) signage.Variant {
+	for _, v := range signage.VariantsIn(c.Main()) {
+		hasNumber := func(text *signage.Text) bool { return findPESEL(today, text.Own(v)) == number }
+		if slices.ContainsFunc(textsOf(c), hasNumber) {
+			return v
+		}
+	}
+	return c.Main()
 }

@@ -78,50 +78,6 @@ func inCaseOf(old, words string) string {
 	return string(unicode.ToUpper(first)) + words[size:]
 }
 
-// variantField is a title or a text in one variant.
-type variantField struct {
-	textField
-	variant signage.Variant
-	name    string
-}
-
-// shownFields returns the titles and texts that screens show, in all variants.
-func (it editedItem) shownFields() (all []variantField) {
-	c := &it.buffer.Edition.Content
-	add := func(name string, text *signage.Text, maxLength int) {
-		for _, v := range it.variants() {
-			id := name
-			if v != it.mainVariant() {
-				id += ":" + string(v)
-			}
-			all = append(all, variantField{textField{id, text.At(v), maxLength}, v, name})
-		}
-	}
-
-	if !c.Untitled {
-		add("title", &c.Title, signage.MaxTitle)
-	}
-	add("text", &c.Text, it.maxOwnText())
-	if w := it.buffer.openWarning(); w != nil {
-		add("title", &w.Title, signage.MaxTitle)
-		add("text", &w.Text, signage.MaxText)
-	}
-	return all
-}
-
-// languageOf returns the language of a variant. Easy-to-read text is in the item's own language.
-func (it editedItem) languageOf(v signage.Variant) string {
-	if v == signage.Easy {
-		return string(it.mainVariant())
-	}
-	return string(v)
-}
-
-// canRewrite reports whether a field can take a text, without losing what was typed into it.
-func (it editedItem) canRewrite(f variantField, text string) bool {
-	return it.buffer.Typed[f.id].Error.Empty() && utf8.RuneCountInString(text) <= f.maxLength
-}
-
 // wasWrittenEarlier reports whether a text was stored before today, when "tomorrow" was another day.
 func (it editedItem) wasWrittenEarlier(f variantField, word string) bool {
 	item, isStored := it.office.signage.Item(it.buffer.Item)
@@ -131,71 +87,100 @@ func (it editedItem) wasWrittenEarlier(f variantField, word string) bool {
 	return slices.ContainsFunc(textsOf(&item.Edition().Content), func(text *signage.Text) bool { return strings.Contains(text.Own(f.variant), word) })
 }
 
-// relativeDayPrompt offers the day in place of "tomorrow", if the edited item is shown on another
-// day than today.
-func (it editedItem) relativeDayPrompt() (textPrompt, bool) {
-	e := &it.buffer.Edition
+// showingSpan is how long the edited item is shown, as far as that matters for a relative day.
+type showingSpan struct {
+	beginsToday   bool
+	isOneDay      bool
+	endsByMorning bool // of its second day
+}
 
-	// The item is shown from first until end. An end of zero means that it has none.
-	first := max(it.office.now, e.Schedule.From)
-	end := e.Schedule.Until
+func (it editedItem) showingSpan() showingSpan {
+	const morningEnds = 9 * 60 // 9:00, in minutes
+	ov, schedule := it.office, it.buffer.Edition.Schedule
+	first, end := max(ov.now, schedule.From), schedule.Until
 	if w := it.buffer.openWarning(); w != nil && end == 0 {
 		end = w.Until
 	}
 
-	isOneDay := end != 0 && end <= it.office.endOfDay(first)
-	beginsToday := it.office.dateOf(first) == it.office.dateOf(it.office.now)
-	if isOneDay && beginsToday {
+	return showingSpan{
+		beginsToday:   ov.dateOf(first) == ov.dateOf(ov.now),
+		isOneDay:      end != 0 && end <= ov.endOfDay(first),
+		endsByMorning: end != 0 && end <= ov.momentOn(ov.dateOf(first).AddDays(1), morningEnds),
+	}
+}
+
+// staysTrue reports whether a relative day of a text is true for as long as the item is shown. An
+// item that is shown on a single later day is planned for the day that it calls "today".
+func (s showingSpan) staysTrue(text string, day timescan.Part) bool {
+	if s.isOneDay && s.beginsToday {
+		return true
+	}
+	isTonight := nightFollows.MatchString(text[day.To:])
+	return day.Count == 0 && (s.isOneDay || s.endsByMorning && isTonight)
+}
+
+// relativeField is a title or a text with relative days that would become false.
+type relativeField struct {
+	variantField
+	word, day string // the first of them, and its replacement
+	rewritten string // the field's text with all of them replaced
+	isSafe    bool   // each has a sure replacement, and the result fits the field
+}
+
+// relativeDaysIn examines one field. It returns false if the field has no such day.
+func (it editedItem) relativeDaysIn(f variantField, span showingSpan) (relativeField, bool) {
+	text := *f.value
+	result := relativeField{variantField: f, isSafe: true}
+	done := 0 // result.rewritten stands for text[:done]
+
+	for _, r := range relativeWords(text) {
+		if span.staysTrue(text, r) {
+			continue
+		}
+
+		word, day := r.In(text), it.office.dayInPlaceOf(text, r, it.languageOf(f.variant))
+		if result.word == "" {
+			result.word, result.day = word, day
+		}
+		result.isSafe = result.isSafe && day != "" && !it.wasWrittenEarlier(f, word)
+		result.rewritten += text[done:r.From] + day
+		done = r.To
+	}
+
+	result.rewritten += text[done:]
+	result.isSafe = result.isSafe && it.canRewrite(f, result.rewritten)
+	return result, result.word != ""
+}
+
+// relativeDayPrompt asks about the first relative day that would become false.
+func (it editedItem) relativeDayPrompt() (textPrompt, bool) {
+	span := it.showingSpan()
+	var fields []relativeField
+	for _, f := range it.shownFields() {
+		if field, found := it.relativeDaysIn(f, span); found {
+			fields = append(fields, field)
+		}
+	}
+	if len(fields) == 0 {
 		return textPrompt{}, false
 	}
 
-	const morningEnds = 9 * 60 // 9:00, in minutes
-	endsByMorning := end != 0 && end <= it.office.momentOn(it.office.dateOf(first).AddDays(1), morningEnds)
-
-	q := textPrompt{id: relativeDayID, keepLabel: phrase.T("wordcheck.relative.keep")}
-
-	// isKnown stays true only if every relative day can be replaced safely. Otherwise the prompt has
-	// no automatic fix, and leads to the first such word. If the item begins on a later day, the user
-	// may have counted from that day, so nothing is known.
-	isKnown := beginsToday
-	var rewrites []func()
-	for _, f := range it.shownFields() {
-		text := *f.value
-		rewritten := "" // replaces text[:done]
-		done := 0
-		for _, r := range relativeWords(text) {
-			if isOneDay && r.Count == 0 { // the item is planned for the day that it calls "today"
-				continue
-			}
-			if endsByMorning && r.Count == 0 && nightFollows.MatchString(text[r.To:]) { // "dziś w nocy" is true until the morning
-				continue
-			}
-
-			word := r.In(text)
-			day := it.office.dayInPlaceOf(text, r, it.languageOf(f.variant))
-			if q.text.Empty() {
-				q.text = phrase.T("wordcheck.relative.question", "Word", word)
-				q.fixLabel = phrase.T("wordcheck.write", "Day", day)
-				q.manualFix = dateMismatch{variant: f.variant, field: f.name}
-			}
-			isKnown = isKnown && day != "" && !it.wasWrittenEarlier(f, word)
-			rewritten += text[done:r.From] + day
-			done = r.To
-		}
-
-		if done > 0 {
-			rewritten += text[done:]
-			isKnown = isKnown && it.canRewrite(f, rewritten)
-			rewrites = append(rewrites, func() { it.buffer.write(f.textField, rewritten) })
-		}
+	first := fields[0]
+	q := textPrompt{
+		id:        relativeDayID,
+		text:      phrase.T("wordcheck.relative.question", "Word", first.word),
+		manualFix: dateMismatch{variant: first.variant, field: first.name},
+		keepLabel: phrase.T("wordcheck.relative.keep"),
 	}
 
-	if isKnown {
+	// If the item begins on a later day, the user may have counted from that day, so nothing is sure.
+	if span.beginsToday && !slices.ContainsFunc(fields, func(f relativeField) bool { return !f.isSafe }) {
+		q.fixLabel = phrase.T("wordcheck.write", "Day", first.day)
 		q.fix = func() {
-			for _, rewrite := range rewrites {
-				rewrite()
+			for _, f := range fields {
+				it.buffer.write(f.textField, f.rewritten)
 			}
 		}
 	}
-	return q, len(rewrites) > 0
+	return q, true
 }

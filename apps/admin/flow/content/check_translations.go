@@ -1,7 +1,6 @@
 package content
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -31,25 +30,16 @@ func textsOf(c *signage.Content) []*signage.Text {
 	return all
 }
 
-// earlierContent returns what the edited item corrects or was copied from, or nil.
-func (it editedItem) earlierContent() *signage.Content {
-	if item, known := it.office.signage.Item(it.buffer.Item); known {
-		return &cmp.Or(item.Live, item.Draft).Content
-	}
-	return it.buffer.CopyOf
-}
-
 // outdatedTranslations returns the texts of a variant that are unchanged although the main texts
 // have changed. For example, the user changes "do piątku" to "do środy", and the English text still
 // says "until Friday". The title and the text count together, since a new title can cancel what the
 // old text says.
 func (it editedItem) outdatedTranslations(v signage.Variant) (texts []*string) {
-	was := it.earlierContent()
-	is := &it.buffer.Edition.Content
-	main := it.mainVariant()
-	if was == nil {
+	corrected := it.earlierEdition()
+	if corrected == nil {
 		return nil
 	}
+	was, is, main := &corrected.Content, &it.buffer.Edition.Content, it.mainVariant()
 
 	earlier := textsOf(was)
 
@@ -121,12 +111,4 @@ func (ed *editor) dropOutdatedTranslations() {
 		maps.DeleteFunc(ed.buffer.Typed, func(id string, _ TypedText) bool { return strings.Contains(id, ":"+string(v)) })
 	}
 	ed.markChanged()
-}
-
-// tabName returns the label of a variant's tab, with a tick if it is a translation that has text.
-func (it editedItem) tabName(v signage.Variant) phrase.Text {
-	if c := &it.buffer.Edition.Content; v != c.Main() && c.Title.Own(v)+c.Text.Own(v) != "" {
-		return phrase.Literal(it.office.localize(variantName(v)) + " ✓")
-	}
-	return variantName(v)
 }

@@ -73,6 +73,8 @@ func (pb *editorPages) closureCheckbox() {
 		pb.editor.setCloses(on)
 		pb.editor.markChanged()
 	})
+	b.HalfWidth = true // beside the link
+
 	switch _, isEntry := pb.editor.closureEntry(); {
 	case pb.editor.buffer.Unit == "": // the office itself gets no hint here, but a warning from openOfficeNote
 	case isEntry:

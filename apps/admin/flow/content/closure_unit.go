@@ -7,12 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/apps/admin/flow/section"
-	"okienko/internal/text/calendartext"
 	"okienko/internal/text/closures"
-	"okienko/internal/text/hourstext"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -35,12 +31,27 @@ func (ov *officeView) mayEditUnitCalendar(u plan.UnitID) bool {
 // a notice that announces a closure.
 func (it editedItem) closureEntry() (plan.CalendarEntry, bool) {
 	w, c := it.buffer, &it.buffer.Edition.Content
-	if _, isStored := it.office.signage.Item(w.Item); isStored || !c.Closes || !it.office.mayEditUnitCalendar(w.Unit) {
+	_, isStored := it.office.signage.Item(w.Item)
+	if isStored || !c.Closes || !it.office.mayEditUnitCalendar(w.Unit) || !it.saysOnlyClosed() {
 		return plan.CalendarEntry{}, false
 	}
 
-	// The item must equal this edition, which has all that an entry can say. Where a unit has the web,
-	// its closures go there too.
+	days, hours, fitsEntry := it.office.entryTime(c)
+	e := plan.CalendarEntry{
+		ID:       entryIDOf(w.Item),
+		What:     plan.Closed,
+		Who:      onlyUnit(w.Unit),
+		When:     days,
+		During:   hours,
+		Sentence: plan.Names{PL: c.Text.PL, EN: c.Text.EN, UK: c.Text.UK}.Marked(it.office.plan.Language),
+	}
+	return e, fitsEntry && len(it.office.plan.CheckEntry(e)) == 0
+}
+
+// saysOnlyClosed reports whether the edited item has nothing but what an entry can say: its time, and
+// one line of text without easy-to-read wording. Everything else must be as beginClosure has set it.
+func (it editedItem) saysOnlyClosed() bool {
+	w, c := it.buffer, &it.buffer.Edition.Content
 	plain := signage.Edition{
 		Content:  signage.Content{Kind: signage.Notice, Language: c.Language, Closes: true, At: c.At, Until: c.Until, Text: c.Text},
 		Audience: it.office.newAudience(w.Unit),
@@ -49,33 +60,32 @@ func (it editedItem) closureEntry() (plan.CalendarEntry, bool) {
 	}
 	it.setClosureTitle(&plain.Content)
 
-	// The entry's ID is a hash of the item's ID, so the same item always makes the same entry.
-	id := fnv.New64a()
-	fmt.Fprint(id, w.Item)
-	first := it.office.dateOf(c.At)
-	last := it.office.dateOf(max(c.At, c.Until-1)) // an end at midnight belongs to the day before
-	e := plan.CalendarEntry{
-		ID:       plan.EntryID(fmt.Sprintf("e%016x", id.Sum64())),
-		What:     plan.Closed,
-		Who:      onlyUnit(w.Unit),
-		When:     calendar.Between(first, last),
-		Sentence: plan.Names{PL: c.Text.PL, EN: c.Text.EN, UK: c.Text.UK}.Marked(it.office.plan.Language),
-	}
-
-	// A closure for a part of a day lasts until midnight, unless it ends on the same day.
-	if !it.office.isWholeDays(c) {
-		e.During = (calendar.Span{From: it.office.minuteOfDay(c.At), To: calendar.AllDay().To})
-		if it.office.dateOf(c.Until) == first {
-			e.During.To = it.office.minuteOfDay(c.Until)
-		}
-	}
-
-	// An entry has only one line of text, without easy-to-read wording. It also has the same hours
-	// on all its days, so a closure with hours must be within one day.
 	isSentence := c.Text.Easy == "" && !strings.Contains(c.Text.PL+c.Text.EN+c.Text.UK, "\n")
-	fitsCalendar := isOnePeriod(c) && (it.office.isWholeDays(c) || first == last)
-	losesNothing := fitsCalendar && isSentence && sameEdition(&plain, &w.Edition)
-	return e, losesNothing && len(it.office.plan.CheckEntry(e)) == 0
+	return isSentence && sameEdition(&plain, &w.Edition)
+}
+
+// entryTime returns the days and hours of a closure. The hours are zero for whole days. An entry has
+// the same hours on all its days, so a closure with hours fits only if it is within one day.
+func (ov *officeView) entryTime(c *signage.Content) (days calendar.Period, hours calendar.Span, fits bool) {
+	first := ov.dateOf(c.At)
+	last := ov.dateOf(max(c.At, c.Until-1)) // an end at midnight belongs to the day before
+	days = calendar.Between(first, last)
+	if ov.isWholeDays(c) {
+		return days, hours, true
+	}
+
+	hours = calendar.Span{From: ov.minuteOfDay(c.At), To: calendar.AllDay().To}
+	if ov.dateOf(c.Until) == first {
+		hours.To = ov.minuteOfDay(c.Until)
+	}
+	return days, hours, isOnePeriod(c) && first == last
+}
+
+// entryIDOf returns a hash of an item's ID, so that the same item always makes the same entry.
+func entryIDOf(item signage.ItemID) plan.EntryID {
+	hash := fnv.New64a()
+	fmt.Fprint(hash, item)
+	return plan.EntryID(fmt.Sprintf("e%016x", hash.Sum64()))
 }
 
 // saveClosure sends an entry that closes the edited item's unit, unless the unit is closed for that
@@ -124,8 +134,7 @@ func (sv *saver) onClosureSaved(done job, e plan.CalendarEntry) {
 	if sv.editor.buffer.Item == done.item.Item {
 		sv.editor.goHome()
 	}
-	sv.list.undo = undoable{entry: &e, notice: done.notice}
-	sv.route.nav.Inform(done.notice)
+	sv.list.offerUndo(e, done.notice)
 }
 
 // undoClosure returns the function that removes an entry, or nil if somebody has changed it since.
@@ -136,50 +145,5 @@ func (sv *saver) undoClosure(saved plan.CalendarEntry) func() {
 	}
 	return func() {
 		sv.sender.send(queue.RemoveEntry{Entry: e.ID, Version: e.Version}, signage.Ref{}, phrase.T("unitdays.removed"))
-	}
-}
-
-// closureButtons adds a button for each calendar entry that the unit's screens announce, since the
-// list has only items.
-func (pb *listPages) closureButtons() {
-	unit := pb.office.homeUnit(pb.list.unit)
-	today := pb.office.dateOf(pb.office.now)
-	if !pb.office.mayEditUnitCalendar(unit) {
-		return
-	}
-
-	var buttons []screen.Item
-	for e := range closures.Announced(pb.office.plan, unit, today) {
-		days := strings.TrimSpace(hourstext.When(e.When, today, pb.office.env.Lang) + " " + calendartext.FormatHours(e.During))
-		id := fmt.Sprint("closure_", len(buttons))
-		open := func() { pb.out.request(section.OpenCalendarEntry{Entry: *e}) }
-		buttons = append(buttons, pb.Button(id, phrase.T("unitdays.change", "Days", days), open))
-	}
-	if len(buttons) > 0 {
-		pb.Actions("closures", buttons...)
-	}
-}
-
-// hoursAdvice says who changes the opening hours that the item shows, or leads to the calendar.
-func (pb *editorPages) hoursAdvice() {
-	var buttons []screen.Item
-	switch unit := pb.editor.buffer.Unit; {
-	case pb.office.mayEditUnitCalendar(unit):
-		pb.SmallPrint(phrase.T("unitdays.hours_hint"))
-		buttons = append(buttons, pb.Button("change_hours", phrase.T("unitdays.hours"), func() {
-			pb.out.request(section.OpenCalendarEntry{Entry: plan.CalendarEntry{What: plan.OtherHours, Who: onlyUnit(unit)}})
-		}))
-	case pb.office.mayCloseOffice():
-		pb.SmallPrint(phrase.T("unitdays.hours_hint"))
-		buttons = append(buttons, pb.Button("change_hours", phrase.T("unitdays.hours"), func() { pb.out.request(section.Open{NavItem: section.Hours}) }))
-	case unit != "":
-		pb.SmallPrint(phrase.T("unitdays.hours_ask"))
-	default:
-		pb.SmallPrint(phrase.T("editor.hours_hint"))
-	}
-
-	buttons = append(buttons, pb.heldHoursOffer()...)
-	if len(buttons) > 0 {
-		pb.Actions("hours", buttons...)
 	}
 }

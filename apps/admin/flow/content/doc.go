@@ -21,9 +21,10 @@
 // # Files
 //
 //   - list_*.go show the list of items, and item_*.go the selected item and its actions.
-//   - editor*.go hold the item that is being edited and store unsaved drafts.
+//   - editor*.go hold the item that is being edited, and store unsaved drafts. The buffer has only
+//     what the user has written or chosen, and derived in editor.go computes the rest.
 //   - form*.go add the editor's fields. rows*.go, table*.go and picture_*.go edit an item's lists,
-//     tables and pictures, and source.go chooses its outside source.
+//     tables and pictures, and source*.go choose its outside source.
 //   - time_*.go set when an event takes place and when an item is shown.
 //   - import*.go bring in files, and paste*.go interpret the clipboard.
 //   - check*.go compare an item's text with its dates and translations before it is published,

@@ -3,6 +3,7 @@ package content
 import (
 	"maps"
 
+	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -33,6 +34,16 @@ type editor struct {
 func (ed *editor) markChanged() {
 	*ed.buffer = ed.keep(*ed.buffer)
 	ed.route.nav.ClearNotice()
+}
+
+// finishChange ends a change that may have been refused. It shows the problem if there is one, and
+// otherwise marks the buffer as changed.
+func (ed *editor) finishChange(problem phrase.Text) {
+	if !problem.Empty() {
+		ed.route.nav.Warn(problem)
+		return
+	}
+	ed.markChanged()
 }
 
 // keep records a changed buffer as the user's unsaved draft, and returns it as it was recorded.

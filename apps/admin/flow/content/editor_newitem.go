@@ -54,34 +54,16 @@ func (pb *editorPages) kindTiles() {
 	})
 }
 
-// takeImported handles the result of an import. Files that were chosen for a blank item are treated
-// as if they had been dropped on the list.
-func (im *importer) takeImported(done Imported) {
-	isAwaited := done.Tag == im.currentImport.Tag && im.awaitsFile()
-	hasContent := slices.ContainsFunc(done.Files, func(f ImportedFile) bool { return f.Kind != "" })
-	beginsItem := isAwaited && hasContent && im.editor.isBlank()
-	if !beginsItem {
-		im.onImported(done)
-		return
-	}
-
-	im.editor.goHome()
-	im.onImported(done)
-	im.editor.keepTitleOpen()
-}
-
 // keepTitleOpen runs after a blank item has got its first file. A single picture is a poster,
 // unless the user goes on to type a title, which makes it the photograph of a notice.
 func (ed *editor) keepTitleOpen() {
-	ed.route.focusCount++
-	c := &ed.buffer.Edition.Content
-	if c.Kind != signage.Picture || !c.Untitled {
-		return
+	focus := ed.route.focus
+	if c := &ed.buffer.Edition.Content; c.Kind == signage.Picture && c.Untitled {
+		ed.buffer.MayBeNotice = true
+		*ed.buffer = ed.keep(*ed.buffer)
+		focus = "title"
 	}
-
-	ed.buffer.MayBeNotice = true
-	ed.route.focus = "title"
-	ed.unsaved.store(ed.office.owner, *ed.buffer)
+	ed.route.focusOn(focus)
 }
 
 // awaitsTitle reports whether a title would turn the edited item's poster into a notice.

@@ -1,6 +1,8 @@
 package content
 
 import (
+	"unicode/utf8"
+
 	"okienko/office/signage"
 )
 
@@ -109,4 +111,48 @@ func (ed *editor) focusEmptyTitle() {
 	if title, _ := ed.textFields(); ed.shownTitle() == "" {
 		ed.route.focusOn(title.id)
 	}
+}
+
+// variantField is a title or a text in one variant.
+type variantField struct {
+	textField
+	variant signage.Variant
+	name    string
+}
+
+// shownFields returns the titles and texts that screens show, in all variants.
+func (it editedItem) shownFields() (all []variantField) {
+	c := &it.buffer.Edition.Content
+	add := func(name string, text *signage.Text, maxLength int) {
+		for _, v := range it.variants() {
+			id := name
+			if v != it.mainVariant() {
+				id += ":" + string(v)
+			}
+			all = append(all, variantField{textField{id, text.At(v), maxLength}, v, name})
+		}
+	}
+
+	if !c.Untitled {
+		add("title", &c.Title, signage.MaxTitle)
+	}
+	add("text", &c.Text, it.maxOwnText())
+	if w := it.buffer.openWarning(); w != nil {
+		add("title", &w.Title, signage.MaxTitle)
+		add("text", &w.Text, signage.MaxText)
+	}
+	return all
+}
+
+// languageOf returns the language of a variant. Easy-to-read text is in the item's own language.
+func (it editedItem) languageOf(v signage.Variant) string {
+	if v == signage.Easy {
+		return string(it.mainVariant())
+	}
+	return string(v)
+}
+
+// canRewrite reports whether a field can take a text, without losing what was typed into it.
+func (it editedItem) canRewrite(f variantField, text string) bool {
+	return it.buffer.Typed[f.id].Error.Empty() && utf8.RuneCountInString(text) <= f.maxLength
 }

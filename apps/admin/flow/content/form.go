@@ -6,8 +6,9 @@ import (
 	"okienko/office/signage"
 )
 
-// Notices, outages, pictures and a few other kinds share one form, the "common form". The kind
-// decides which groups of fields it has, and in which order.
+// The editor's first tab has the content of an item, and its fields depend on the item's kind. Notices,
+// outages, posters, galleries, documents and countdowns share the "common form", whose groups of fields
+// come in an order that suits the kind. A single warning and the remaining kinds have forms of their own.
 
 // fieldGroup is a group of fields of the common form that stay together.
 type fieldGroup int
@@ -50,42 +51,6 @@ func listsPictures(c *signage.Content) bool {
 	return c.Kind.TakesPictures() && (len(c.Media) > 1 || hasOneWithCaption)
 }
 
-// commonForm is the form of notices, outages, posters, galleries, documents and countdowns.
-func (pb *editorPages) commonForm() {
-	c := &pb.editor.buffer.Edition.Content
-	isOutage := c.Kind == signage.Outage
-
-	for _, g := range fieldOrder(c.Kind) {
-		switch {
-		case g == topicFields && isOutage:
-			pb.topicChoice()
-		case g == streetFields && isOutage:
-			pb.fields.paragraph("streets", &c.Streets).HalfWidth = true
-		case g == textFields:
-			pb.fields.ownText("text", pb.editor.mainText(&c.Text)).HalfWidth = isOutage
-		case g == dateFields:
-			pb.fields.eventField()
-		case g == placeFields:
-			pb.fields.text("place", &c.Place, signage.MaxCell).HalfWidth = true
-		case g == showingFields:
-			pb.fields.showFields()
-		case g == linkFields:
-			pb.fields.link("link", &c.Link).HalfWidth = isOutage || pb.editor.offersClosure()
-			pb.closureCheckbox()
-			if pb.editor.offersClosure() {
-				// The check box that has just been added goes beside the link.
-				check := &pb.Page.Left[len(pb.Page.Left)-1]
-				check.HalfWidth = true
-			}
-		case g == pictureFields:
-			if hasImportanceInForm(c) {
-				pb.importanceChoice()
-			}
-			pb.fileFields()
-		}
-	}
-}
-
 // fileFields adds the buttons for the item's files, and the fields that its pictures or its film
 // need.
 func (pb *editorPages) fileFields() {
@@ -94,5 +59,99 @@ func (pb *editorPages) fileFields() {
 	pb.consentQuestion()
 	if c := &pb.editor.buffer.Edition.Content; listsPictures(c) && isPictorial(c.Kind) { // the others have room below their preview
 		pb.rowPages.rows(pb.rowPages.media())
+	}
+}
+
+// contentForm builds the first tab.
+func (pb *editorPages) contentForm() {
+	c := &pb.editor.buffer.Edition.Content
+	pb.titleField("title", c.Main())
+	pb.fields.firstLineOffer()
+
+	switch {
+	case hasCommonForm(c.Kind):
+		for _, g := range fieldOrder(c.Kind) {
+			pb.commonFields(g)
+		}
+	case isOneWarning(c):
+		pb.warningForm()
+	default:
+		pb.specialForm()
+	}
+}
+
+// commonFields adds one group of the common form. Only an outage has a topic and streets.
+func (pb *editorPages) commonFields(g fieldGroup) {
+	c := &pb.editor.buffer.Edition.Content
+	isOutage := c.Kind == signage.Outage
+
+	switch g {
+	case topicFields:
+		if isOutage {
+			pb.topicChoice()
+		}
+	case streetFields:
+		if isOutage {
+			pb.fields.paragraph("streets", &c.Streets).HalfWidth = true
+		}
+	case textFields:
+		pb.fields.ownText("text", pb.editor.mainText(&c.Text)).HalfWidth = isOutage
+	case dateFields:
+		pb.fields.eventField()
+	case placeFields:
+		pb.fields.text("place", &c.Place, signage.MaxCell).HalfWidth = true
+	case showingFields:
+		pb.fields.showFields()
+	case linkFields:
+		pb.fields.link("link", &c.Link).HalfWidth = isOutage || pb.editor.offersClosure()
+		pb.closureCheckbox()
+	case pictureFields:
+		if hasImportanceInForm(c) {
+			pb.importanceChoice()
+		}
+		pb.fileFields()
+	}
+}
+
+// specialForm is the form of the other kinds, such as tables and films, below their title.
+func (pb *editorPages) specialForm() {
+	c := &pb.editor.buffer.Edition.Content
+	pb.fields.showFields()
+	pb.fileFields()
+	pb.kindForm()
+	pb.soleDescription()
+	if c.Kind != signage.Table && c.Kind != signage.Chart { // their text comes above their cells
+		pb.fields.paragraph("text", pb.editor.mainText(&c.Text))
+	}
+	pb.fields.link("link", &c.Link)
+}
+
+// kindForm adds the fields that only one kind has.
+func (pb *editorPages) kindForm() {
+	c := &pb.editor.buffer.Edition.Content
+	if c.Kind == signage.Table || c.Kind == signage.Chart {
+		pb.table.tableForm()
+		return
+	}
+
+	pb.sources.sourceChoice()
+	switch c.Kind {
+	case signage.Events:
+		pb.rowPages.linesField()
+	case signage.Contacts:
+		pb.rowPages.contactsField()
+	case signage.Film:
+		pb.soundNote()
+		pb.subtitlesForm()
+	case signage.Hours:
+		pb.hoursAdvice()
+	case signage.Weather:
+		pb.weatherForm()
+	case signage.Air:
+		pb.airForm()
+	}
+
+	for _, l := range pb.rowPages.listings() {
+		pb.rowPages.rows(l)
 	}
 }

@@ -2,7 +2,6 @@ package content
 
 import (
 	"fmt"
-	"path"
 	"regexp"
 	"slices"
 	"strconv"
@@ -97,83 +96,4 @@ func readCueTime(parts []string) int {
 	seconds, _ := strconv.Atoi(parts[1])
 	millis, _ := strconv.Atoi((parts[2] + "000")[:3]) // ",25" is 250
 	return 60_000*minutes + 1000*seconds + millis
-}
-
-// attachSubtitles returns the files with each file of subtitles given to the film that came with
-// it. Of several files for one film, a Polish one wins. If no film came but one is open in the
-// editor, the result begins with a film that has only the subtitles, so that the open film takes
-// them.
-func (im *importer) attachSubtitles(files []ImportedFile, open signage.Content) []ImportedFile {
-	files = slices.Clone(files)
-	remark := func(f *ImportedFile, key string) { f.Remarks = append(slices.Clip(f.Remarks), phrase.T(key)) }
-
-	// Both lists point into files, so changes through them are returned.
-	var films, loose []*ImportedFile // loose files have only subtitles
-	for i := range files {
-		switch f := &files[i]; {
-		case f.Kind == signage.Film:
-			films = append(films, f)
-		case len(f.Subtitles) > 0 && polishFile.MatchString(f.Name):
-			loose = slices.Insert(loose, 0, f)
-		case len(f.Subtitles) > 0:
-			loose = append(loose, f)
-		}
-	}
-
-	opened := ImportedFile{Kind: signage.Film}
-	if len(films) == 0 && open.Kind == signage.Film {
-		films = append(films, &opened)
-	}
-
-	served := map[*ImportedFile]bool{}
-	for _, f := range loose {
-		switch film := filmOf(f.Name, films); {
-		case film == nil:
-			remark(f, "subtitles.no_film")
-		case served[film]:
-			remark(f, "subtitles.only_one")
-		default:
-			film.Subtitles = f.Subtitles
-			served[film] = true
-		}
-	}
-
-	if served[&opened] {
-		return slices.Insert(files, 0, opened)
-	}
-
-	isOpenSubtitled := len(open.Subtitles) > 0 && len(open.Media) > 0
-	newFilmHasNone := len(films) > 0 && len(films[0].Subtitles) == 0
-	if isOpenSubtitled && newFilmHasNone {
-		remark(films[0], "subtitles.kept")
-	}
-	return files
-}
-
-// polishFile matches names such as "film.pl.srt".
-var polishFile = regexp.MustCompile(`(?i)[ ._-](pl|pol|polskie|polish)\.\w+$`)
-
-// filmOf returns the film that a file of subtitles belongs to: the only film, or else the film with
-// the longest name with which name begins. It returns nil if there is none.
-func filmOf(name string, films []*ImportedFile) (best *ImportedFile) {
-	longest := -1
-	for _, f := range films {
-		stem := strings.ToLower(strings.TrimSuffix(f.Name, path.Ext(f.Name)))
-		if len(films) == 1 || strings.HasPrefix(strings.ToLower(name), stem) && len(stem) > longest {
-			best, longest = f, len(stem)
-		}
-	}
-	return best
-}
-
-// takeSubtitles puts a file's subtitles, if it has any, into the edited item. It reports whether
-// the file had subtitles and nothing else.
-func (im *importer) takeSubtitles(f ImportedFile) (done bool) {
-	if len(f.Subtitles) == 0 {
-		return false
-	}
-	im.editor.buffer.Edition.Content.Subtitles = f.Subtitles
-	delete(im.editor.buffer.Typed, subtitlesID)
-	im.editor.markChanged()
-	return len(f.Media) == 0
 }

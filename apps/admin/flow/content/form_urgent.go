@@ -15,34 +15,61 @@ import (
 // web. Only an outage can reach other units' screens without their approval, so whoever has that
 // right is offered to turn an urgent notice into an outage.
 
-// urgentHint says whether the first pages of the website and the kiosk will list the edited item's
-// title. Those pages speak for the whole office, so they list an urgent item only if it goes to the
-// web and the office itself has published or approved it. Another unit's item gets that approval by
-// being sent to the office's screens.
-func (it editedItem) urgentHint() phrase.Text {
-	const officeItself plan.UnitID = ""
+// firstPageState says whether the first pages of the website and the kiosk will list an urgent item's
+// title. Those pages speak for the whole office, so they list an item only if it goes to the web and
+// the office itself has published or approved it. Another unit's item gets that approval by being
+// sent to the office's screens.
+type firstPageState int
+
+const (
+	listedOnFirstPage  firstPageState = iota
+	notOnWeb                          // it goes only to screens
+	lacksOfficeScreens                // it is not sent to the office's screens
+	awaitsOffice                      // the office has yet to approve it
+)
+
+// theOfficeItself is the unit of items that belong to no library, school or the like.
+const theOfficeItself plan.UnitID = ""
+
+func (it editedItem) firstPageState() firstPageState {
 	w := it.buffer
-	officeName := it.office.unitName(officeItself)
-	actsForOffice := it.office.mayPublish(officeItself)
+	if !w.goesToWeb() {
+		return notOnWeb
+	}
+	if w.Unit == theOfficeItself {
+		return listedOnFirstPage
+	}
 
-	isOutage := w.Edition.Content.Kind == signage.Outage
+	// Some people may send an outage to the office's screens without asking. So for an outage, it
+	// counts only whether the office has approved this very title.
+	actsForOffice := it.office.mayPublish(theOfficeItself)
+	if w.Edition.Content.Kind == signage.Outage {
+		if stored, isStored := it.office.signage.Item(w.Item); isStored && it.office.signage.MayAppearOnFirstPage(stored, &w.Edition) {
+			return listedOnFirstPage
+		}
+		if !actsForOffice {
+			return awaitsOffice
+		}
+	}
 
-	// An outage is the exception, since some people may send one to the office's screens without
-	// asking. So for an outage, it counts only whether the office has approved this very title.
-	stored, isStored := it.office.signage.Item(w.Item)
-	hasApprovedTitle := isOutage && isStored && it.office.signage.MayAppearOnFirstPage(stored, &w.Edition)
+	if !it.office.signage.ReachesOffice(&w.Edition) {
+		return lacksOfficeScreens
+	}
+	if !actsForOffice {
+		return awaitsOffice
+	}
+	return listedOnFirstPage
+}
 
-	switch {
-	case !w.goesToWeb():
+// urgentHint words the edited item's firstPageState.
+func (it editedItem) urgentHint() phrase.Text {
+	switch name := it.office.unitName(theOfficeItself); it.firstPageState() {
+	case notOnWeb:
 		return phrase.T("editor.urgent.screens_only")
-	case w.Unit == officeItself, hasApprovedTitle:
-		return phrase.T("editor.urgent.first_page")
-	case isOutage && !actsForOffice:
-		return phrase.T("editor.urgent.needs_approval", "Office", officeName)
-	case !it.office.signage.ReachesOffice(&w.Edition):
-		return phrase.T("editor.urgent.needs_office", "Office", officeName)
-	case !actsForOffice:
-		return phrase.T("editor.urgent.needs_approval", "Office", officeName)
+	case lacksOfficeScreens:
+		return phrase.T("editor.urgent.needs_office", "Office", name)
+	case awaitsOffice:
+		return phrase.T("editor.urgent.needs_approval", "Office", name)
 	}
 	return phrase.T("editor.urgent.first_page")
 }

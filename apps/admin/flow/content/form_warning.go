@@ -153,8 +153,8 @@ func (pb *editorPages) wordsOfWarningItem() {
 
 // addSecondWarning switches to the list of warnings and opens a new row, unless a field is invalid.
 func (pb *editorPages) addSecondWarning() {
-	if id, found := pb.editor.buffer.firstInvalidField(); found {
-		pb.saver.showField(pb.editor.buffer.Typed[id].Position, id, phrase.T("editor.line_mend"))
+	if _, found := pb.editor.buffer.firstInvalidField(); found {
+		pb.saver.showRejectedField()
 		return
 	}
 

@@ -1,9 +1,7 @@
 package content
 
 import (
-	"maps"
 	"slices"
-	"strings"
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
@@ -11,6 +9,10 @@ import (
 	"okienko/internal/ui/screen"
 	"okienko/office/signage"
 )
+
+// A picture or a PDF that is dropped on an item joins the item's pictures, or replaces them. That is a
+// guess, so the item as it was before is kept, and a note above the form offers the other outcome
+// and an undo. The note stays until the item's pictures change again.
 
 // pictureImport records how a file's pictures came into the edited item. Only the user knows
 // whether they are further pictures, a correction or a mistake, so a note offers each of these
@@ -128,7 +130,8 @@ func (w *EditBuffer) setPictures(all []signage.Media) {
 
 	// The fields of descriptions and translations may now belong to other pictures, so their typed
 	// texts are dropped.
-	maps.DeleteFunc(w.Typed, func(id string, _ TypedText) bool { return id == "alt" || strings.HasPrefix(id, "translated") })
+	delete(w.Typed, "alt")
+	w.forgetRowTranslations()
 }
 
 func withoutFiles(all []signage.Media, files []signage.File) []signage.Media {

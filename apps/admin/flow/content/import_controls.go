@@ -10,6 +10,10 @@ import (
 	"okienko/office/signage"
 )
 
+// The editor's forms have buttons that bring in a file: from a dialog, a folder, the clipboard or the
+// library of earlier pictures. Which files the dialog offers depends on the item's kind. The chosen
+// files come back as a message, and the [importer] converts them.
+
 // fileControls adds the buttons that bring in a file, and reports on the import.
 type fileControls struct {
 	*pageBuilder
@@ -112,48 +116,58 @@ func (pb *fileControls) folderButton() screen.Item {
 // picture, that rotate, replace or remove the picture.
 func (pb *fileControls) fileButtons() []screen.Item {
 	c := &pb.editor.buffer.Edition.Content
-	what, takes := fileRequestByKind[c.Kind]
-	what.several = c.Kind.TakesPictures()
-	if what.several {
-		what.kinds = []signage.Kind{signage.Picture, signage.Document}
-	} else if !takes {
+	request, takesFile := fileRequestOf(c.Kind)
+	if !takesFile {
 		return nil
 	}
 
-	// A further file joins the picture of a notice or an outage. That changes only the first button,
-	// and "replace" below keeps the original request.
-	request := what
-	adds := what.several && !isPictorial(c.Kind) && len(c.Media) > 0
-	if adds {
-		request.name = "pictures"
+	// A further file joins the picture of a notice or an outage, and the button says so.
+	joins := c.Kind.TakesPictures() && !isPictorial(c.Kind) && len(c.Media) > 0
+	first := request
+	if joins {
+		first.name = "pictures"
 	}
-	choose := pb.Button("choose_file", request.label(), func() { pb.importer.browse(request) })
+	choose := pb.Button("choose_file", first.label(), func() { pb.importer.browse(first) })
 	choose.Value = otherKey
-
 	buttons := []screen.Item{pb.orStop(choose)}
-	if c.Kind == signage.Gallery && !pb.importer.currentImport.isRunning() {
-		buttons = append(buttons, pb.folderButton())
+
+	if !pb.importer.currentImport.isRunning() {
+		if c.Kind == signage.Gallery {
+			buttons = append(buttons, pb.folderButton())
+		}
+		if slices.Contains(request.kinds, signage.Picture) {
+			buttons = append(buttons, pb.button("library", pb.importer.openLibrary), pb.pasteButton())
+		}
 	}
-	if slices.Contains(what.kinds, signage.Picture) && !pb.importer.currentImport.isRunning() {
-		buttons = append(buttons, pb.button("library", pb.importer.openLibrary), pb.pasteButton())
-	}
-	if len(c.Media) == 0 || listsPictures(c) || c.Kind == signage.Film {
+
+	hasSolePicture := len(c.Media) > 0 && !listsPictures(c) && c.Kind != signage.Film
+	if !hasSolePicture {
 		return buttons
 	}
 
 	buttons = append(buttons, pb.rotateButton(c.Media[0].File))
-	if adds {
-		buttons = append(buttons, pb.button("replace_picture", func() {
-			what.replaces = true
-			pb.importer.browse(what)
-		}))
+	if joins {
+		request.replaces = true
+		buttons = append(buttons, pb.button("replace_picture", func() { pb.importer.browse(request) }))
 	}
 	if c.Kind.TakesPictures() {
-		buttons = append(buttons, pb.button("remove_picture", func() {
-			pb.editor.buffer.setPictures(nil)
-			c.Cropped = false
-			pb.editor.markChanged()
-		}))
+		buttons = append(buttons, pb.button("remove_picture", pb.removePicture))
 	}
 	return buttons
+}
+
+// fileRequestOf returns the files that a kind asks for, or false if it takes none.
+func fileRequestOf(k signage.Kind) (fileRequest, bool) {
+	request, takesFile := fileRequestByKind[k]
+	if k.TakesPictures() {
+		request.several = true
+		request.kinds = []signage.Kind{signage.Picture, signage.Document}
+	}
+	return request, takesFile || request.several
+}
+
+func (pb *fileControls) removePicture() {
+	pb.editor.buffer.setPictures(nil)
+	pb.editor.buffer.Edition.Content.Cropped = false
+	pb.editor.markChanged()
 }

@@ -1,7 +1,6 @@
 package content
 
 import (
-	"reflect"
 	"slices"
 	"strings"
 
@@ -10,6 +9,9 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office/signage"
 )
+
+// Somebody who sees a wrong item in a screen's playlist can take it down from there. The item may be
+// on other screens too, and the user may have the right to clear only some, so the page says which.
 
 // takeDown adds the playlist's button that takes an item off all the screens that the user may
 // clear, and says beforehand which screens that affects.
@@ -58,13 +60,4 @@ func (ov *officeView) screensAfter(c signage.WithdrawItem, item signage.Item) (c
 		}
 	}
 	return cleared, kept
-}
-
-// undoInNotice puts "Undo" into the notice of the user's last action.
-func (pb *playlistPages) undoInNotice() {
-	line := pb.route.nav.StatusLine()
-	undo := pb.saver.undoLast()
-	if undo != nil && reflect.DeepEqual(line.Text, pb.list.undo.notice) {
-		pb.Page.Line = page.StatusLine{Text: line.Text, Action: pb.button("undo", undo)}
-	}
 }

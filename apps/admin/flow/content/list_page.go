@@ -2,19 +2,18 @@ package content
 
 import (
 	"cmp"
-	"fmt"
 	"math"
-	"reflect"
 	"slices"
 
 	"okienko/apps/admin/flow/cancelform"
-	"okienko/apps/admin/flow/screenform"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
-	"okienko/office/plan"
 	"okienko/office/signage"
 )
+
+// The section opens with a list of items. An item is one piece of content for the screens, and belongs
+// to a unit such as a library. Work that the user has not saved is listed too, beside its stored item.
+// One row is always selected ("chosen"). It counts as "picked" only if the user has selected it.
 
 // listPages builds the section's first page: the list of items, with the selected item's details on
 // the right.
@@ -35,35 +34,6 @@ type listPages struct {
 	items    *itemPages
 }
 
-// group is a group of items in the list, by their status.
-type group string
-
-// The groups.
-const (
-	allGroups      group = "all"
-	awaitingGroup  group = "awaiting"
-	returnedGroup  group = "returned"
-	overdueGroup   group = "overdue"
-	liveGroup      group = "hanging"
-	scheduledGroup group = "coming"
-	draftsGroup    group = "drafts"
-	endedGroup     group = "ended"
-)
-
-// groups are in the order of the list, which begins with what waits for somebody.
-var groups = []group{allGroups, awaitingGroup, returnedGroup, overdueGroup, liveGroup, scheduledGroup, draftsGroup, endedGroup}
-
-var groupOfPhase = map[signage.Phase]group{signage.Submitted: awaitingGroup, signage.Returned: returnedGroup, signage.Draft: draftsGroup}
-
-// listItem is an item as the list shows it, or unsaved work.
-type listItem struct {
-	signage.Item
-	groups    []group
-	isUnsaved bool
-}
-
-func (c listItem) isIn(s group) bool { return s == allGroups || slices.Contains(c.groups, s) }
-
 // listPage builds the list. It keeps the selected row even when that no longer passes the filters,
 // so that a key pressed twice cannot approve the next item.
 func (pb *listPages) listPage() {
@@ -78,30 +48,7 @@ func (pb *listPages) listPage() {
 	}
 
 	chosen, found := pb.list.selected()
-	isChosen := func(c listItem) bool { return c.ID == chosen.ID && c.isUnsaved == chosen.isUnsaved }
-	items = slices.DeleteFunc(items, func(c listItem) bool { return !c.isIn(pb.list.shownGroup) && !isChosen(c) })
-
-	var rows []page.Row
-	var picks []func() // what picking each row does
-	for _, c := range items {
-		row := pb.row(c, isChosen(c) && pb.list.chosenRow.key == "")
-		rows = append(rows, row)
-		picks = append(picks, func() { pb.list.choose(c.ID, c.isUnsaved) })
-		if c.isUnsaved {
-			continue
-		}
-
-		for _, a := range pb.office.announced.Rows(c.Item) {
-			status := row.Cells[0]
-			eventRow := pb.list.chosenRow.listRow(pb.office.announced, a, status)
-			rows = append(rows, pb.thumbs.withPicture(eventRow, row.Picture))
-			picks = append(picks, func() {
-				pb.editor.goHome()
-				pb.list.pickRow(cancelform.Key(a))
-			})
-		}
-	}
-
+	rows, picks := pb.listRows(items, chosen)
 	table := pb.Table("items", rows, func(i int) {
 		picks[i]()
 		pb.list.isPicked = true
@@ -127,55 +74,59 @@ func (pb *listPages) listPage() {
 	pb.listButtons()
 }
 
-// filters adds the drop-downs that filter the list by status and by unit.
-func (pb *listPages) filters(items []listItem) {
-	counts := map[group]int{allGroups: len(items)}
+// listRows returns the rows of the items in the shown group, and what picking each row does. The
+// events of a programme follow it, as rows that appear only when they are cancelled or searched for.
+func (pb *listPages) listRows(items []listItem, chosen listItem) (rows []page.Row, picks []func()) {
 	for _, c := range items {
-		for _, one := range c.groups {
-			counts[one]++
+		isChosen := c.ID == chosen.ID && c.isUnsaved == chosen.isUnsaved
+		if !c.isIn(pb.list.shownGroup) && !isChosen {
+			continue
+		}
+
+		row := pb.row(c, isChosen && pb.list.chosenRow.key == "")
+		rows = append(rows, row)
+		picks = append(picks, func() { pb.list.choose(c.ID, c.isUnsaved) })
+		if c.isUnsaved {
+			continue
+		}
+
+		for _, a := range pb.office.announced.Rows(c.Item) {
+			status := row.Cells[0]
+			eventRow := pb.list.chosenRow.listRow(pb.office.announced, a, status)
+			rows = append(rows, pb.thumbs.withPicture(eventRow, row.Picture))
+			picks = append(picks, func() {
+				pb.route.open(pageList) // clears the notice and the remarks
+				pb.list.pickRow(cancelform.Key(a))
+			})
 		}
 	}
-
-	// The group of overdue items is offered only while it has some, or is the one shown.
-	offered := slices.DeleteFunc(slices.Clone(groups), func(g group) bool { return g == overdueGroup && counts[g] == 0 && g != pb.list.shownGroup })
-	showGroup := func(one group) {
-		pb.list.shownGroup = one
-		pb.list.chosen = ""
-	}
-	groupName := func(one group) phrase.Text {
-		return phrase.Literal(fmt.Sprintf("%s (%d)", pb.office.localize(phrase.T("editor.shelf."+string(one))), counts[one]))
-	}
-	pb.Select("shelves", "editor.fact.status", builder.OneOf(pb.list.shownGroup, showGroup, groupName, offered...)).HalfWidth = true
-
-	if len(pb.office.plan.Units) > 0 {
-		name := func(u plan.UnitID) phrase.Text { return phrase.Literal(pb.office.unitName(u)) }
-		showUnit := func(u plan.UnitID) {
-			pb.list.unit = u
-			pb.list.chosen = ""
-		}
-		units := append([]plan.UnitID{plan.AnyUnit, plan.AllUnits}, screenform.Units(pb.office.plan)...)
-		options := builder.OneOf(pb.list.unit, showUnit, name, units...)
-		options[0].Label = phrase.T("editor.my_units")
-		options[1].Label = phrase.T("editor.all_units")
-		pb.dropDown("unit", options).HalfWidth = true
-	}
+	return rows, picks
 }
 
 // unsavedRow begins the row ID of an unsaved draft, which may be listed beside its stored item.
 const unsavedRow = "unsaved:"
 
+// row returns an item's row. on says whether it is selected.
 func (pb *listPages) row(c listItem, on bool) page.Row {
+	screens := pb.monitor.countScreens(c.Item)
+	status := pb.monitor.statusOf(c, screens)
+	isCancelled := pb.monitor.isShownCancelled(c.Item)
+	first := statusCell(status, c, screens)
+	if isCancelled {
+		first = pb.office.withCancellation(first, c.Item)
+	}
+
 	e := c.Edition()
 	until := actualSchedule(c.Item).Until
 	row := page.Row{ID: string(c.ID), Glyph: kindGlyphs[e.Content.Kind], Text: titleOf(e), On: on, Cells: []page.Cell{
-		pb.monitor.status(c),
+		first,
 		{Text: phrase.Literal(pb.office.typedMoment(until, dayEnd)), Order: cmp.Or(int64(until), math.MaxInt64)}, // no end sorts last
 		{Text: kindName(e.Content.Kind)},
 	}}
-
 	row.Keywords = pb.office.findableWords(&e.Content)
-	isSaidByStatus := row.Cells[0].Text.Key == "onweb.status"
-	if c.WebEdition() != nil && !isSaidByStatus {
+
+	statusNamesWeb := status == statusOnlyOnWeb && !isCancelled
+	if c.WebEdition() != nil && !statusNamesWeb {
 		row.Detail = phrase.T("onweb.status")
 	}
 	if typed := e.Content.Data.Warnings; len(typed) > 0 && typed[0].Title != e.Content.Title {
@@ -189,24 +140,21 @@ func (pb *listPages) row(c listItem, on bool) page.Row {
 	return pb.thumbs.withPicture(row, itemPicture+row.ID)
 }
 
+var kindGlyphs = map[signage.Kind]string{
+	signage.Notice: "message", signage.Outage: "warning", signage.Picture: "star", signage.Gallery: "tiles",
+	signage.Document: "document", signage.Film: "screen",
+	signage.Table: "tiles", signage.Chart: "sliders", signage.Events: "calendar", signage.Contacts: "phone", signage.Hours: "clock",
+	signage.Map: "building", signage.Countdown: "repeat", signage.News: "globe", signage.Warnings: "warning", signage.Weather: "circle", signage.Air: "info",
+}
+
 // listButtons adds "Undo" and the buttons that do not depend on the selected item.
 func (pb *listPages) listButtons() {
-	if do := pb.saver.undoLast(); do != nil {
-		undo := pb.button("undo", do)
-		line := pb.route.nav.StatusLine()
-		// "Undo" appears in the action's notice. Once that has gone, discarded work can be restored
-		// from the menu.
-		if reflect.DeepEqual(line.Text, pb.list.undo.notice) {
-			pb.Page.Line = page.StatusLine{Text: line.Text, Action: undo}
-		} else if pb.list.undo.discarded != nil { // a saved item has "revert" there already
-			undo.Label = phrase.T("editor.do.restore")
-			pb.Page.Menu = append(pb.Page.Menu, undo)
-		}
-	}
-
+	pb.saver.undoInNotice(pb.pageBuilder)
+	pb.Page.Menu = append(pb.Page.Menu, pb.saver.restoreItem(pb.pageBuilder)...)
 	if pb.office.offersWebPage() {
 		pb.Page.Menu = append(pb.Page.Menu, pb.Button("web_page", phrase.T(webLabel), func() { pb.list.openWeb(pb.list.unit) }))
 	}
+
 	pb.HeaderButton(pb.button("round", pb.playlist.openPlaylist), otherKey)
 	if len(pb.office.writableUnits()) == 0 {
 		return
@@ -220,52 +168,4 @@ func (pb *listPages) listButtons() {
 	write.Primary = len(pb.Page.Right) == 0 // no item's details are shown
 	pb.HeaderButton(write, keyIf(!pb.list.isPicked, newKey))
 	pb.Page.Keys = append(pb.Page.Keys, pb.files.pasteButton())
-}
-
-// undoLast returns the function that reverts the user's last action, or nil.
-func (sv *saver) undoLast() func() {
-	if e := sv.list.undo.entry; e != nil {
-		return sv.undoClosure(*e)
-	}
-	if done := sv.list.undo.cancellation; done != nil {
-		if c, ok := sv.office.announced.UndoCommand(*done); ok {
-			prompt := undoPrompt{command: c, done: phrase.T("calloff.undone")}
-			for _, target := range c.Items {
-				prompt.changed = append(prompt.changed, target.Ref)
-			}
-			return func() { sv.sender.undoOrAsk(prompt) }
-		}
-		return nil
-	}
-	if w := sv.list.undo.discarded; w != nil {
-		return func() {
-			sv.list.undo = undoable{}
-			sv.editor.openEditor(*w)
-			sv.editor.markChanged()
-		}
-	}
-
-	item, known := sv.office.signage.Item(sv.list.undo.item.Item)
-	c := signage.UndoItem{Ref: sv.list.undo.item}
-	isUnchanged := known && item.Ref() == c.Ref
-	if copied := sv.list.undo.copied; isUnchanged && copied.Item != "" {
-		return sv.undoCopy(c, copied)
-	}
-	if !isUnchanged || !canRevert(item) || sv.office.env.Forbids(c) != nil {
-		return nil
-	}
-	return func() { sv.sender.revert(item) }
-}
-
-// canRevert reports whether undo would change an item. It would not change a new draft, or an item
-// that was only confirmed.
-func canRevert(i signage.Item) bool {
-	return i.Before != nil && !reflect.DeepEqual(*i.Before, i.Version)
-}
-
-var kindGlyphs = map[signage.Kind]string{
-	signage.Notice: "message", signage.Outage: "warning", signage.Picture: "star", signage.Gallery: "tiles",
-	signage.Document: "document", signage.Film: "screen",
-	signage.Table: "tiles", signage.Chart: "sliders", signage.Events: "calendar", signage.Contacts: "phone", signage.Hours: "clock",
-	signage.Map: "building", signage.Countdown: "repeat", signage.News: "globe", signage.Warnings: "warning", signage.Weather: "circle", signage.Air: "info",
 }

@@ -19,18 +19,13 @@ type chosenRow struct {
 	isNew bool   // the preview has yet to turn to it
 }
 
-// resolve returns the chosen row, or forgets it if the programme no longer has it. isNew is true
-// only on the first call after the row was chosen.
-func (r *chosenRow) resolve(o cancelform.Env, id signage.ItemID) (row signage.Announcement, isNew bool) {
-	if item, known := o.Signage.Item(id); known && r.key != "" {
-		if row, found := o.Row(item, r.key); found {
-			isNew = r.isNew
-			r.isNew = false
-			return row, isNew
-		}
+// find returns the chosen row of a programme, or false if none is chosen or the programme has lost it.
+func (r chosenRow) find(o cancelform.Env, id signage.ItemID) (signage.Announcement, bool) {
+	item, known := o.Signage.Item(id)
+	if !known || r.key == "" {
+		return signage.Announcement{}, false
 	}
-	*r = chosenRow{}
-	return row, false
+	return o.Row(item, r.key)
 }
 
 // listRow returns a programme's row for the list of items, which shows it if it is cancelled,

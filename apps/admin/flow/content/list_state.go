@@ -9,6 +9,9 @@ import (
 	"okienko/office/signage"
 )
 
+// The list shows the items that the user may see, and her unsaved drafts. This file holds its state:
+// the filters, the selected row, and the forms of the pages that act on that row.
+
 // itemList filters the list of items, and holds its selection with what the user is about to do to it.
 type itemList struct {
 	*listSelection
@@ -110,7 +113,8 @@ func (il *itemList) chosenItem() (signage.Item, bool) {
 // keepOneChosen selects the first row if the selected item is gone.
 func (il *itemList) keepOneChosen() {
 	// The office can confirm the saving of a new item before that item arrives in the state.
-	isComing := il.undo.item == signage.Ref{Item: il.chosen, Revision: 1}
+	last, _ := il.undo.action.(itemChange)
+	isComing := last.item == signage.Ref{Item: il.chosen, Revision: 1}
 	if _, found := il.selected(); found || isComing {
 		return
 	}

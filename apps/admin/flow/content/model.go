@@ -130,7 +130,7 @@ func Update(m Model, msg Msg, w section.Env) (Model, []Intent) {
 	case Progress:
 		ps.importer.onProgress(msg)
 	case Imported:
-		ps.importer.takeImported(msg)
+		ps.importer.onImported(msg)
 	case FilesChecked:
 		ps.fileChecker.onFilesChecked(msg)
 	case PreviewDrawn:

@@ -70,6 +70,13 @@ func (ov *officeView) may(r plan.Right, u plan.UnitID) bool {
 	return ov.env.User == "" || ov.plan.MayInUnit(ov.env.User, r, u)
 }
 
+func (ov *officeView) mayPublish(u plan.UnitID) bool { return ov.may(plan.PublishContent, u) }
+
+// publishable returns the given units in which the user may publish. It modifies the slice.
+func (ov *officeView) publishable(units []plan.UnitID) []plan.UnitID {
+	return slices.DeleteFunc(units, func(u plan.UnitID) bool { return !ov.mayPublish(u) })
+}
+
 // worksFor reports whether the user writes or approves for a unit.
 func (ov *officeView) worksFor(u plan.UnitID) bool {
 	return ov.may(plan.WriteContent, u) || ov.may(plan.PublishContent, u)

@@ -35,12 +35,12 @@ func (ps *parts) pages(pb *pageBuilder) (p pages) {
 	p.sources = &sourcePages{pageBuilder: pb, office: ps.office, ids: ps.ids, route: ps.route, sender: ps.sender, editor: ps.editor, form: ps.sourceForm}
 
 	p.rowPages = &rowPages{
-		pageBuilder: pb, office: ps.office, route: ps.route, editor: ps.editor, tables: ps.tables, preview: ps.preview,
+		pageBuilder: pb, office: ps.office, route: ps.route, editor: ps.editor, preview: ps.preview,
 		importer: ps.importer, thumbs: ps.thumbs, pane: p.pane, fields: p.fields, files: p.files,
 	}
 	p.table = &tableControls{
 		pageBuilder: pb, office: ps.office, route: ps.route, editor: ps.editor,
-		tables: ps.tables, fields: p.fields, sources: p.sources, rowPages: p.rowPages,
+		fields: p.fields, sources: p.sources, rowPages: p.rowPages,
 	}
 
 	p.form = &editorPages{

@@ -10,6 +10,10 @@ import (
 	"okienko/office/signage"
 )
 
+// The section's [Model] is plain state, divided among parts such as the editor, the importer and the
+// previewer. A part is a small struct that points to its own state and to the parts that it uses. This
+// file connects them anew for each call, and has the few operations that involve them all.
+
 // parts connects the parts of one copy of the model for the length of one call. A part is given
 // only parts that are listed before it, so there are no cycles. Operations that involve all of them
 // are methods of this type.
@@ -26,7 +30,6 @@ type parts struct {
 	sender      *sender
 	editor      *editor
 	sourceForm  *sourceform.Form
-	tables      *tableEditor
 	preview     *previewer
 	importer    *importer
 	saver       *saver
@@ -51,7 +54,6 @@ func (m *Model) parts() *parts {
 		editedItem: editedItem{buffer: &m.buffer, office: ps.office}, approval: ps.approval, ids: ps.ids,
 		route: ps.route, unsaved: ps.unsaved, list: ps.list,
 	}
-	ps.tables = &tableEditor{office: ps.office, route: ps.route, editor: ps.editor}
 
 	ps.preview = &previewer{
 		preview: &m.preview, office: ps.office, out: ps.out, route: ps.route, unsaved: ps.unsaved,
@@ -59,7 +61,7 @@ func (m *Model) parts() *parts {
 	}
 	ps.importer = &importer{
 		importerState: &m.importer, office: ps.office, out: ps.out, ids: ps.ids, route: ps.route,
-		unsaved: ps.unsaved, fileChecker: ps.fileChecker, editor: ps.editor, tables: ps.tables, preview: ps.preview,
+		unsaved: ps.unsaved, fileChecker: ps.fileChecker, editor: ps.editor, preview: ps.preview,
 	}
 	ps.saver = &saver{
 		saverState: &m.saver, office: ps.office, route: ps.route, unsaved: ps.unsaved, list: ps.list,
@@ -122,7 +124,7 @@ func (ps *parts) setEnv(w section.Env) {
 	ps.office.owner = w.User
 	ps.unsaved.inheritDrafts()
 	ps.list.reset()
-	ps.playlist.round = round{}
+	*ps.playlist.playlistState = playlistState{}
 	ps.preview.reset()
 }
 
@@ -179,8 +181,11 @@ func (ps *parts) refresh() {
 		ps.preview.redraw(item)
 	}
 
-	row, isNew := ps.list.chosenRow.resolve(ps.office.announced, ps.list.chosen)
-	if isNew {
+	row, found := ps.list.chosenRow.find(ps.office.announced, ps.list.chosen)
+	if !found {
+		ps.list.chosenRow = chosenRow{}
+	} else if ps.list.chosenRow.isNew {
+		ps.list.chosenRow.isNew = false
 		ps.preview.showRow(row)
 	}
 }

@@ -23,13 +23,13 @@ func startsCropped(c *signage.Content, pictures []signage.Media) bool {
 	return c.Cropped && (c.Media[0].File == pictures[0].File || hasPhotoShape(pictures[0]))
 }
 
-// rearrange calls change, which moves or removes pictures. Cropping was chosen for the first
-// picture, so another that takes its place is shown whole. The style that puts the text on the
-// picture stays only if the new first picture is a photograph.
-func rearrange(c *signage.Content, change func()) {
-	first := c.Media[0].File
-	change()
-	if len(c.Media) > 0 && c.Media[0].File == first {
+// rearrange replaces the pictures of content by the same ones in another order, or by fewer.
+// Cropping was chosen for the first picture, so another that takes its place is shown whole. The
+// style that puts the text on the picture stays only if the new first picture is a photograph.
+func rearrange(c *signage.Content, pictures []signage.Media) {
+	keepsFirst := len(pictures) > 0 && pictures[0].File == c.Media[0].File
+	c.Media = pictures
+	if keepsFirst {
 		return
 	}
 

@@ -24,7 +24,7 @@ func TestOnlyAPhotographsShapeIsCroppedUnasked(t *testing.T) {
 func TestOnlyAPhotographMovesUnderTheWords(t *testing.T) {
 	for height, want := range map[int]signage.Style{1000: signage.Photographic, 2260: signage.Coloured} {
 		c := signage.Content{Style: signage.Photographic, Media: []signage.Media{{File: signage.File{Sum: "a"}}, {Width: 1600, Height: height}}}
-		rearrange(&c, func() { move(c.Media, 0, 1) })
+		rearrange(&c, c.Media[1:])
 		if c.Style != want {
 			t.Errorf("at a height of %d: got %q, want %q", height, c.Style, want)
 		}

@@ -67,7 +67,7 @@ func (pb *playlistPages) playlistPage() {
 
 	pb.UseRightColumn()
 	pb.chosenItem(movable)
-	pb.undoInNotice()
+	pb.saver.undoInNotice(pb.pageBuilder)
 }
 
 // momentField asks for which moment the playlist is shown. An empty field means now.

@@ -4,45 +4,73 @@ import (
 	"slices"
 	"time"
 
+	"okienko/apps/admin/flow/computers"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
-// stateNote adds the note above a playlist that says whether the screen works, and what keeps it
-// from simply playing the playlist.
+// A playlist shows what the rules plan for a screen. Two notes above it say whether people will really
+// see that: whether the screen works, and when it will next have no content (a "gap").
+
+// screenHealth says what is known about whether the playlist's screen works.
+type screenHealth int
+
+const (
+	healthUnknown screenHealth = iota // the playlist is for a later moment, or the screen may be switched off
+	healthDead                        // it has stopped answering
+	healthSilent                      // it has not reported yet, or this window has no contact
+	healthBroken                      // it cannot show one of its items
+	healthWorking
+)
+
+// healthOf returns a screen's health. reason is why it shows what it shows, by the rules.
+func (sc *playlistPlayer) healthOf(display computers.Display, reason signage.Reason) screenHealth {
+	switch {
+	case sc.momentText != "":
+		return healthUnknown
+	case display.IsDead:
+		return healthDead
+	case reason == signage.Dark:
+		return healthUnknown
+	case !sc.office.env.IsConnected || !display.IsRunning || display.Status.InSetUp:
+		return healthSilent
+	case display.Status.Broken != "":
+		return healthBroken
+	}
+	return healthWorking
+}
+
+// stateNote says whether the screen works, and what keeps it from simply playing the playlist.
 func (pb *playlistPages) stateNote(screen signage.Screen) {
-	reason := pb.playlist.round.why.Reason
-	note := page.Block{Kind: page.Note, ID: "state", Glyph: "screen"}
+	reason, display := pb.playlist.round.why.Reason, pb.office.displays[screen.ID]
+	health := pb.playlist.healthOf(display, reason)
+
 	var contact, plan phrase.Text
 	if reason != signage.ByList && reason != "" {
 		plan = phrase.T("editor.reason." + string(reason))
 	}
-
-	switch display := pb.office.displays[screen.ID]; {
-	case pb.playlist.momentText != "": // nobody knows whether it will work then
-	case display.IsDead:
+	switch health {
+	case healthDead:
 		contact = pb.monitor.deadText(display)
-		note.Severity, note.Glyph = page.Warning, "warning"
 		plan = phrase.T("playlist.only_planned")
-	case reason == signage.Dark: // it may well be switched off
-	case !pb.office.env.IsConnected || !display.IsRunning || display.Status.InSetUp:
+	case healthSilent:
 		contact = phrase.T("playlist.silent")
-	case display.Status.Broken != "":
+	case healthBroken:
 		contact = phrase.T("playlist.broken", "Title", display.Status.Broken)
-		note.Severity, note.Glyph = page.Warning, "warning"
-	default:
+	case healthWorking:
 		contact = phrase.T("playlist.works")
 	}
+	if contact.Empty() && plan.Empty() {
+		return
+	}
 
-	if reason == signage.Emergency {
+	note := page.Block{Kind: page.Note, ID: "state", Glyph: "screen", Text: pb.office.sentences(contact, plan)}
+	if health == healthDead || health == healthBroken || reason == signage.Emergency {
 		note.Severity, note.Glyph = page.Warning, "warning"
 	}
-	if !contact.Empty() || !plan.Empty() {
-		note.Text = pb.office.sentences(contact, plan)
-		pb.Add(note)
-	}
+	pb.Add(note)
 }
 
 // gapHorizon is how far ahead the playlist looks for a time without content.

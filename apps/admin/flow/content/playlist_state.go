@@ -4,12 +4,17 @@ import (
 	"cmp"
 	"slices"
 
-	"okienko/internal/text/phrase"
 	"okienko/internal/text/webcode"
-	"okienko/internal/ui/builder"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
+
+// A screen plays its items over and over. One pass through its playlist is a round, and an item's time
+// in it is a turn, with one or more slides. A frequent item also has extra turns (Turn.Again), which
+// may split a long turn of another item in two (Turn.Continues).
+//
+// This file computes the round of one screen, now or at a later moment, and keeps the user's place in
+// it. The item at that place is also the item that is chosen in the section's list.
 
 // playlistPlayer computes a screen's playlist, plays it in the preview, and changes its order.
 type playlistPlayer struct {
@@ -26,6 +31,7 @@ type playlistPlayer struct {
 
 type playlistState struct {
 	round      round
+	pending    pendingOrder
 	momentText string // the moment for which the playlist is shown, as typed; empty means now
 }
 
@@ -50,21 +56,14 @@ func (ov *officeView) ownScreens() []signage.Screen {
 	return slices.SortedStableFunc(slices.Values(ov.signage.Screens), func(a, b signage.Screen) int { return rank(a) - rank(b) })
 }
 
-// round is the playlist of one screen, and the user's place in it. A round is one pass through the
-// playlist, and a turn is an item's time in it, with one or more slides. A frequent item also has
-// extra turns (Turn.Again), which may split a long turn of another item in two (Turn.Continues).
-//
-// A change of the order has three states. Normally pendingOrder is zero. reorder sets it, along
-// with isUnsent. sendOrder sends it when no other command is under way, and clears it once the
-// office has answered.
+// round is the playlist of one screen, and the user's place in it.
 type round struct {
-	key          cacheKey
-	turns        signage.Round
-	webCode      signage.Item // zero unless it has a turn
-	why          signage.Explanation
-	gap          signage.Period     // the next time without content; zero if none is near
-	pendingOrder signage.OrderRound // shown until the office has answered
-	isUnsent     bool               // pendingOrder has not been sent yet
+	key         cacheKey // what the next four fields were computed from
+	turns       signage.Round
+	webCode     signage.Item // the slide with the QR code of the web page; zero unless it has a turn
+	why         signage.Explanation
+	gap         signage.Period // the next time without content; zero if none is near
+	isReordered bool           // the pending order has changed since they were computed
 
 	isUnderScreens bool // it was opened from the list of screens, and is shown in that section
 	keepsItem      bool // the user has chosen an item, which stays chosen even where it is not shown
@@ -76,7 +75,7 @@ type round struct {
 // openPlaylist opens the page at the present moment. An order that is still pending is kept.
 func (sc *playlistPlayer) openPlaylist() {
 	sc.momentText = ""
-	sc.round = round{pendingOrder: sc.round.pendingOrder, isUnsent: sc.round.isUnsent}
+	sc.round = round{}
 	sc.round.keepsItem = sc.list.isPicked && sc.office.isStillLive(sc.list.item())
 	sc.route.open(pagePlaylist)
 }
@@ -110,8 +109,8 @@ func (sc *playlistPlayer) showsUnderScreens() bool {
 // currentScreen returns the chosen screen, with the pending order if there is one.
 func (sc *playlistPlayer) currentScreen() signage.Screen {
 	v := sc.preview.chosenAmong(sc.office.ownScreens())
-	if sc.round.pendingOrder.Screen == v.ID {
-		v.Order = sc.round.pendingOrder.Items
+	if sc.pending.stage != orderSettled && sc.pending.command.Screen == v.ID {
+		v.Order = sc.pending.command.Items
 	}
 	return v
 }
@@ -130,29 +129,9 @@ func (sc *playlistPlayer) refreshPlaylist() {
 	if !ok || at < sc.office.now {
 		at = 0 // which stands for now
 	}
-
-	if key := (cacheKey{screen.ID, cmp.Or(at, sc.office.minute()), sc.office.version}); key != r.key {
-		r.key = key
-		query := sc.office.queryOn(screen, cmp.Or(at, sc.office.now))
-
-		// The screen may add a slide with the QR code of the web page, which is no stored item. So
-		// the round is computed from a copy of the state that has it, and the explanations from the
-		// real state.
-		played, playedQuery := webcode.AddToPlaylist(sc.office.signage, query)
-		r.turns = played.Round(playedQuery)
-		r.webCode, _ = played.Item(webcode.ID)
-		r.why = sc.office.signage.Why(query)
-		r.gap = sc.office.nextGap(query)
-
-		// The user's place follows the chosen item into the new playlist. If the item is not in it,
-		// the first item is chosen instead, unless the user has asked about that item (keepsItem).
-		isStillThere := r.turn < len(r.turns) && r.turns[r.turn].Item == sc.list.chosen && r.slide < len(r.turns[r.turn].Slides)
-		if !isStillThere {
-			r.turn, r.slide = r.turnOf(sc.list.chosen), 0
-		}
-		if !r.keepsItem && !r.has(sc.list.chosen) {
-			sc.showTurn(0)
-		}
+	if key := (cacheKey{screen.ID, cmp.Or(at, sc.office.minute()), sc.office.version}); key != r.key || r.isReordered {
+		r.compute(sc.office, key, sc.office.queryOn(screen, cmp.Or(at, sc.office.now)))
+		sc.followChosenItem()
 	}
 
 	if !r.has(sc.list.chosen) {
@@ -169,6 +148,31 @@ func (sc *playlistPlayer) refreshPlaylist() {
 	sc.preview.requestDraw(stored.ID, DrawPreview{
 		Days: sc.office.days, Zone: sc.office.zone, Now: r.key.from, Screen: screen, Slide: r.shown(),
 	})
+}
+
+// compute asks the rules for a screen's playlist. The slide with the web's QR code is no stored item,
+// so the turns come from a copy of the state that has it, and the explanations from the real state.
+func (r *round) compute(ov *officeView, key cacheKey, query signage.Query) {
+	played, playedQuery := webcode.AddToPlaylist(ov.signage, query)
+	r.key = key
+	r.turns = played.Round(playedQuery)
+	r.webCode, _ = played.Item(webcode.ID)
+	r.why = ov.signage.Why(query)
+	r.gap = ov.nextGap(query)
+	r.isReordered = false
+}
+
+// followChosenItem moves the user's place to the chosen item in a new playlist. If the item is not in
+// it, the first item is chosen instead, unless the user has asked about that very item.
+func (sc *playlistPlayer) followChosenItem() {
+	r, chosen := &sc.round, sc.list.chosen
+	isStillThere := r.turn < len(r.turns) && r.turns[r.turn].Item == chosen && r.slide < len(r.turns[r.turn].Slides)
+	if !isStillThere {
+		r.turn, r.slide = r.turnOf(chosen), 0
+	}
+	if !r.keepsItem && !r.has(chosen) {
+		sc.showTurn(0)
+	}
 }
 
 // dropStaleTurns forgets slides that may have been erased, even while another page is shown.
@@ -225,64 +229,5 @@ func (sc *playlistPlayer) nextSlide() {
 	}
 	if r.playingSince != 0 {
 		r.playingSince = sc.office.now
-	}
-}
-
-// moveTurn moves an item to index to of movableTurns. Items that are not in the present playlist
-// keep their order.
-func (sc *playlistPlayer) moveTurn(id signage.ItemID, to int) {
-	once := sc.round.movableTurns()
-	if sc.round.has(webcode.ID) { // what is dropped on the code comes just before it
-		to = min(to, len(once)-1)
-	}
-
-	v := sc.currentScreen()
-	on := builder.Map(once, func(t signage.Turn) signage.ItemID { return t.Item })
-	if to < 0 || to >= len(on) || !slices.Contains(on, id) {
-		return
-	}
-
-	// v.Order is the screen's stored order. It may name items that are not playing now, and may
-	// lack new items, which screens show first. So those are put in front, and the item then moves
-	// to the place that the target has in the whole list.
-	unordered := slices.DeleteFunc(on, func(id signage.ItemID) bool { return slices.Contains(v.Order, id) })
-	order := append(unordered, v.Order...)
-	move(order, slices.Index(order, id), slices.Index(order, once[to].Item))
-	sc.list.choose(id, false)
-	sc.reorder(order[:min(len(order), signage.MaxItems)])
-}
-
-// move takes an element to another place, and shifts those between.
-func move[T any](list []T, from, to int) {
-	for step := cmp.Compare(to, from); from != to; from += step {
-		list[from], list[from+step] = list[from+step], list[from]
-	}
-}
-
-// reorder shows a new order at once, and leaves it for sendOrder to send.
-func (sc *playlistPlayer) reorder(order []signage.ItemID) {
-	r := &sc.round
-	r.pendingOrder = signage.OrderRound{Screen: r.key.screen, Items: order}
-	r.isUnsent = true
-	r.playingSince = 0
-	sc.office.version++ // makes refreshPlaylist compute the playlist anew
-}
-
-// sendOrder sends the newest order once the last is answered, so that quick keys are not refused.
-func (sc *playlistPlayer) sendOrder() {
-	r := &sc.round
-	if r.pendingOrder.Screen == "" || sc.route.nav.Busy() {
-		return
-	}
-	if r.isUnsent {
-		r.isUnsent = false
-		sc.sender.send(r.pendingOrder, signage.Ref{}, phrase.T("editor.line_ordered"))
-	}
-
-	// Sending makes nav busy. If it is not busy, the order has been answered or could not be sent,
-	// and the office's order is shown again.
-	if !sc.route.nav.Busy() {
-		r.pendingOrder = signage.OrderRound{}
-		sc.office.version++
 	}
 }

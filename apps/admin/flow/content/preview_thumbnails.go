@@ -5,7 +5,6 @@ import (
 	"maps"
 	"reflect"
 	"slices"
-	"strings"
 	"time"
 
 	"okienko/internal/ui/page"
@@ -65,21 +64,6 @@ type ThumbDrawn struct {
 	Image image.Image // nil if a picture is not available
 }
 
-// The prefixes of pictures' names, and what follows each.
-const (
-	itemPicture    = "item:"    // its ID
-	unsavedPicture = "unsaved:" // its ID
-	turnPicture    = "turn:"    // an ID in the playlist that is shown
-	pagePicture    = "page:"    // its index among the pages of the preview, a colon, and its item's ID
-	stylePicture   = "style:"   // a style for the edited item
-	kindPicture    = "kind:"    // the kind
-	filePicture    = "file:"    // its sum, a colon, and its item's ID, or nothing for the edited item
-)
-
-func pictureOf(f signage.File, in signage.ItemID) string {
-	return filePicture + f.Sum + ":" + string(in)
-}
-
 const (
 	listSide       = 144              // pixels
 	tileSide       = 320              // pixels
@@ -100,6 +84,24 @@ type thumb struct {
 	spec  ThumbSpec
 	image image.Image  // may be of an earlier spec, until this one is drawn
 	drawn queue.Moment // zero until this spec is drawn
+}
+
+// isOutdatedBy reports whether a thumbnail must be drawn again: it should show something else, or it
+// could not be drawn a minute ago.
+func (t thumb) isOutdatedBy(want ThumbSpec, now queue.Moment) bool {
+	want.Tag = t.spec.Tag // so that the comparison ignores the tag
+	hasFailed := t.drawn != 0 && t.image == nil && now.Since(t.drawn) >= time.Minute
+	return hasFailed || !reflect.DeepEqual(want, t.spec)
+}
+
+// awaiting returns the thumbnail while a new spec is drawn. The old image stays until then, unless it
+// shows another item or other files.
+func (t thumb) awaiting(want ThumbSpec, tag int) thumb {
+	want.Tag = tag
+	if want.Item.ID == t.spec.Item.ID && slices.Equal(want.files(), t.spec.files()) {
+		return thumb{spec: want, image: t.image}
+	}
+	return thumb{spec: want}
 }
 
 // withPicture gives a row a picture.
@@ -135,37 +137,25 @@ func (th *thumbnailer) refreshThumbs() {
 	// A thumbnail that is not copied to known is dropped. That happens if its subject is gone, or
 	// if it is out of date and not visible, so that only visible thumbnails are ever drawn.
 	for i, name := range slices.Concat(t.visible, t.spare) {
-		current := t.known[name]
-		inSight := i < len(t.visible)
 		want, exists := th.specOf(name)
-		want.Tag = current.spec.Tag // so that the comparison ignores the tag
-
-		// A picture that could not be drawn is tried again after a minute.
-		failed := current.drawn != 0 && current.image == nil && th.office.now.Since(current.drawn) >= time.Minute
-		stale := failed || !reflect.DeepEqual(want, current.spec)
 		if !exists {
 			continue
 		}
-		if stale && !inSight {
-			continue
-		}
 
-		if stale {
-			// The old image stays until the new one is drawn, unless it shows another item or other
-			// files.
-			if want.Item.ID != current.spec.Item.ID || !slices.Equal(want.files(), current.spec.files()) {
-				current.image = nil
+		current := t.known[name]
+		inSight := i < len(t.visible)
+		if current.isOutdatedBy(want, th.office.now) {
+			if !inSight {
+				continue
 			}
 			t.tags++
-			want.Tag = t.tags
-			current.spec = want
-			current.drawn = 0
+			current = current.awaiting(want, t.tags)
 		}
 
 		known[name] = current
 		if inSight && current.drawn == 0 {
-			request.Specs = append(request.Specs, want)
-			awaited = append(awaited, want.Tag)
+			request.Specs = append(request.Specs, current.spec)
+			awaited = append(awaited, current.spec.Tag)
 		}
 	}
 
@@ -177,90 +167,4 @@ func (th *thumbnailer) refreshThumbs() {
 		t.awaited = awaited
 		th.out.request(request)
 	}
-}
-
-// specOf returns what the picture with a name shows now. It returns false if its subject is gone.
-func (th *thumbnailer) specOf(name string) (spec ThumbSpec, exists bool) {
-	prefix, id, _ := strings.Cut(name, ":")
-	spec = ThumbSpec{
-		Side:   tileSide,
-		Days:   th.office.days,
-		Zone:   th.office.zone,
-		Now:    queue.At(th.office.now.Time().Truncate(thumbLifetime)),
-		Screen: defaultScreen(""),
-	}
-
-	var item signage.Item
-	switch prefix + ":" {
-	case kindPicture:
-		spec.Sample = signage.Kind(id)
-		return spec, true
-	case filePicture:
-		return th.fileSpec(id)
-	case pagePicture:
-		return th.preview.pageSpec(id)
-	case stylePicture:
-		item = th.editor.buffer.item()
-		exists = th.editor.buffer.Item != ""
-		item.Draft.Content.Style = signage.Style(id) // the item has a copy of the edited item's edition
-		spec.Side = listSide
-	case unsavedPicture:
-		w, found := th.unsaved.unsavedBuffer(signage.ItemID(id))
-		item, exists = w.item(), found
-		spec.Side = listSide
-	case itemPicture:
-		item, exists = th.office.signage.Item(signage.ItemID(id))
-		spec.Side = listSide
-	case turnPicture:
-		spec.Screen, _ = th.office.signage.Screen(th.playlist.round.key.screen)
-		item, _ = th.office.signage.Item(signage.ItemID(id))
-		if code := th.playlist.round.webCode; code.ID == signage.ItemID(id) {
-			item = code
-		}
-		item.Version = signage.Version{Live: item.On(spec.Screen).Live}
-		// These do not affect the picture, and each change of them would have it drawn again.
-		spec.Screen.Order = nil
-		spec.Screen.Batch = ""
-		exists = item.Live != nil
-	}
-	if !exists {
-		return ThumbSpec{}, false
-	}
-
-	// An item that is over or yet to begin is drawn as of its own time, and a later playlist as of
-	// its moment.
-	if at := th.office.previewTime(item); at != th.office.minute() {
-		spec.Now = at
-	}
-	if asked := th.playlist.round.key.from; prefix+":" == turnPicture && asked > th.office.minute() {
-		spec.Now = asked
-	}
-
-	stored, _ := th.office.signage.Item(item.ID)
-	spec.Item = signage.Item{
-		ID:      item.ID,
-		Unit:    item.Unit,
-		Version: signage.Version{Draft: item.Edition(), Cancelled: stored.Cancelled},
-	}
-	spec.Source, _ = th.office.signage.Source(item.Edition().Content.Source)
-	return spec, true
-}
-
-func (th *thumbnailer) fileSpec(name string) (ThumbSpec, bool) {
-	sum, id, _ := strings.Cut(name, ":")
-	for _, f := range th.editor.filesOf(signage.ItemID(id)) {
-		if f.Sum == sum {
-			return ThumbSpec{Side: tileSide, File: f}, true
-		}
-	}
-	return ThumbSpec{}, false
-}
-
-// filesOf returns the files of an item's editions. An empty ID means the edited item.
-func (it editedItem) filesOf(id signage.ItemID) []signage.File {
-	if id == "" {
-		return it.buffer.Edition.Content.Files()
-	}
-	item, _ := it.office.signage.Item(id)
-	return (&signage.State{Items: []signage.Item{item}}).Files()
 }

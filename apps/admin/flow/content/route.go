@@ -1,7 +1,10 @@
 package content
 
 import (
+	"reflect"
+
 	"okienko/apps/admin/flow/nav"
+	"okienko/internal/text/phrase"
 )
 
 // pageID identifies a page.
@@ -62,4 +65,9 @@ func (rt *route) back() {
 func (rt *route) focusOn(id string) {
 	rt.focus = id
 	rt.focusCount++
+}
+
+// showsNotice reports whether the status line still shows a notice that was put there.
+func (rt *route) showsNotice(notice phrase.Text) bool {
+	return reflect.DeepEqual(rt.nav.StatusLine().Text, notice)
 }

@@ -2,16 +2,18 @@ package content
 
 import (
 	"maps"
-	"reflect"
 	"slices"
 	"strconv"
-	"strings"
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 )
+
+// Some items hold a list, such as the pictures of a gallery or the contacts of a directory. The form
+// shows it as a table, and a click opens one row on a page of its own (rows_page.go). This file has
+// what all such lists share: their description, their place in the form, and how a row is opened
+// and left.
 
 // rowPages builds the lists within the edited item, and the page on which one row is edited.
 type rowPages struct {
@@ -20,7 +22,6 @@ type rowPages struct {
 	office   *officeView
 	route    *route
 	editor   *editor
-	tables   *tableEditor
 	preview  *previewer
 	importer *importer
 	thumbs   *thumbnailer
@@ -55,7 +56,7 @@ func listingOf[T any](id string, all *[]T, maxCount int, blank T, row func(T) pa
 // rows adds a listing to the editor's form.
 func (pb *rowPages) rows(l listing) {
 	if l.add != nil && l.count < l.maxCount {
-		pb.Actions("adding_"+l.id, pb.Button("add_"+l.id, phrase.T("editor.add."+l.id), func() { pb.editor.addRow(l) }))
+		pb.Actions(addingID(l.id), pb.Button("add_"+l.id, phrase.T("editor.add."+l.id), func() { pb.editor.addRow(l) }))
 	}
 	if l.count == 0 {
 		return
@@ -93,111 +94,6 @@ func (ed *editor) openRow(l listing, i int) {
 	ed.route.focusCount++
 }
 
-// listing returns the listing whose row is open, or false if that row is gone.
-func (pb *rowPages) listing() (listing, bool) {
-	all := pb.listings()
-	isOpen := func(l listing) bool { return l.id == pb.editor.buffer.List && pb.editor.buffer.Row < l.count }
-	if i := slices.IndexFunc(all, isOpen); i >= 0 {
-		return all[i], true
-	}
-	return listing{}, false
-}
-
-// rowPage builds the page of the open row.
-func (pb *rowPages) rowPage() {
-	l, found := pb.listing()
-	if !found {
-		pb.OnEscape(pb.editor.closeRow)
-		return
-	}
-
-	i := pb.editor.buffer.Row
-	pb.Page.Bar = phrase.T("editor.row_of", "Row", strconv.Itoa(i+1), "Rows", strconv.Itoa(l.count))
-	pb.fields.mailCutNote()
-	l.form(i)
-	pb.Actions("order", pb.moves(l, i)...)
-
-	pb.UseRightColumn()
-	if len(pb.Page.Right) == 0 { // the form of a mark has put its map there
-		pb.pane.previewColumn(pb.editor.buffer.item())
-	}
-
-	pb.OnEscape(func() { pb.editor.finishRow(l) })
-	pb.FooterButton(pb.button("remove_row", func() {
-		r := &removal{pb.editor.buffer.clone(), phrase.T("lines.removed", "Name", pb.office.localize(l.row(i).Text))}
-		l.remove(i)
-		pb.editor.closeRow()
-		pb.editor.markChanged()
-		pb.editor.buffer.removal = r // after markChanged, which clears it
-		pb.route.nav.Inform(r.notice)
-	}), "")
-
-	if l.add != nil && l.count < l.maxCount {
-		pb.FooterButton(pb.Button("add_next", phrase.T("editor.add."+l.id), func() {
-			if pb.editor.buffer.IsNewRow { // the open row is still blank
-				return
-			}
-			isFinished := pb.editor.finishRow(l)
-			if isFinished {
-				pb.editor.addRow(l)
-			}
-		}), newKey)
-	} else if l.add != nil && i+1 == l.count { // the last row of a full list: the button stays, disabled
-		pb.FooterButton(pb.buttonIf(false, "add_next", "editor.add."+l.id, nil), newKey)
-	} else {
-		pb.FooterButton(pb.buttonIf(i+1 < l.count, "next_slide", "editor.do.next_slide", func() {
-			isFinished := pb.editor.finishRow(l)
-			if isFinished {
-				pb.editor.openRow(l, i+1)
-			}
-		}), newKey)
-	}
-	pb.PrimaryButton(pb.button("done", func() { pb.editor.finishRow(l) }), page.ForwardKey)
-}
-
-// moves returns the buttons that move row i one place earlier or later.
-func (pb *rowPages) moves(l listing, i int) []screen.Item {
-	if l.count < 2 {
-		return nil
-	}
-	move := func(id string, to int) screen.Item {
-		return pb.buttonIf(0 <= to && to < l.count, id, "editor.do."+id, func() {
-			l.swap(i, to)
-			pb.editor.buffer.Row = to
-			pb.editor.markChanged()
-		})
-	}
-	return []screen.Item{move("earlier", i-1), move("later", i+1)}
-}
-
-// removal is the edited item as it was before a row was removed.
-type removal struct {
-	before EditBuffer
-	notice phrase.Text
-}
-
-// removalOffer offers to undo a removal: in its notice, and when that has gone, beside the title.
-func (pb *rowPages) removalOffer() {
-	r := pb.editor.buffer.removal
-	if r == nil || pb.office.hasErasedFile(r.before) {
-		return
-	}
-
-	undo := func() {
-		before := r.before
-		before.Ref = pb.editor.buffer.Ref
-		pb.editor.openEditor(before)
-		pb.editor.markChanged()
-		pb.editor.buffer.IsNewRow = before.IsNewRow // markChanged has cleared it
-	}
-
-	if reflect.DeepEqual(pb.route.nav.StatusLine().Text, r.notice) {
-		pb.Page.Line = page.StatusLine{Text: r.notice, Action: pb.button("undo", undo)}
-	} else {
-		pb.HeaderButton(pb.button("restore_row", undo), "")
-	}
-}
-
 // finishRow returns from a row's page to the editor. It returns false, and stays, if a field of the
 // row is invalid. A new row that nobody has touched is removed.
 func (ed *editor) finishRow(l listing) bool {
@@ -216,22 +112,33 @@ func (ed *editor) finishRow(l listing) bool {
 	return true
 }
 
-// closeRow leaves a row's page. It drops the typed texts of the row's fields, and of the
-// translations, whose rows may have moved.
+// closeRow leaves a row's page for the editor's form.
 func (ed *editor) closeRow() {
-	maps.DeleteFunc(ed.buffer.Typed, func(id string, t TypedText) bool {
-		isOfRow := t.List != ""
-		isReadContacts := id == contactLines && t.Error.Empty() // their box is written anew from the rows
-		return isOfRow || isReadContacts || strings.HasPrefix(id, "translated")
-	})
-
 	list := ed.buffer.List
-	ed.buffer.List = ""
-	ed.buffer.Row = 0
-	ed.buffer.IsNewRow = false
+	ed.buffer.leaveRow()
 	if _, unsaved := ed.unsaved.unsavedBuffer(ed.buffer.Item); unsaved {
 		ed.markChanged()
 	}
 	ed.route.open(pageEdit)
-	ed.route.focus = "adding_" + list
+	ed.route.focus = addingID(list)
+}
+
+// addingID returns the ID of the block with the button that adds a row to a listing.
+func addingID(list string) string { return "adding_" + list }
+
+// leaveRow forgets which row is open, and the typed texts that belong to it.
+func (w *EditBuffer) leaveRow() {
+	maps.DeleteFunc(w.Typed, func(id string, t TypedText) bool {
+		isOfRow := t.List != ""
+		isReadContacts := id == contactLines && t.Error.Empty() // their box is written anew from the rows
+		return isOfRow || isReadContacts
+	})
+	w.forgetRowTranslations()
+	w.Position = Position{Tab: w.Tab, Variant: w.Variant}
+}
+
+// forgetRowTranslations drops what was typed as the translations of rows. Their fields are numbered
+// by position, so after a row has moved, the texts would appear at the wrong rows.
+func (w *EditBuffer) forgetRowTranslations() {
+	maps.DeleteFunc(w.Typed, func(id string, _ TypedText) bool { return fieldName(id) == "translated" })
 }

@@ -10,7 +10,6 @@ import (
 	"okienko/internal/sheets/table"
 	"okienko/internal/sheets/table/meaning"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
 	"okienko/office/signage"
 )
 
@@ -122,75 +121,15 @@ func (b listBox) setEvents(text string, before listState) phrase.Text {
 	return problem
 }
 
-// setTable reads the box's text as the edited item's table. Besides its cells, a table has hidden
-// (spare) columns, a highlighted row, and a Reading, which says which columns hold the labels and
-// the series, and which rows are totals. The text shows none of these, so they are carried over
-// from before, and follow their rows and columns. For example, the highlighted team stays
-// highlighted when the user corrects its name.
 func (b listBox) setTable(text string, before listState) phrase.Text {
-	c := &b.work.Edition.Content
-	read, problem := listtext.ReadTable(text)
-	if !problem.Empty() {
-		return problem
-	}
-
-	b.work.HiddenColumns = nil
-	if len(read.Header) == 0 {
-		c.Data.Table, c.Highlight = signage.Grid{}, ""
-		return problem
-	}
-
-	old := meaning.Analysed(meaning.FromLegacy(before.Table))
-	// Origins compares rows, so each heading is passed as a row of one cell.
-	alone := func(heading string) []string { return []string{heading} }
-	// These say for each new row and column which old one it was. One that has been added has -1.
-	rows := listtext.RowOrigins(old.Rows, read.Rows)
-	columns := listtext.RowOrigins(builder.Map(old.Header, alone), builder.Map(read.Header, alone))
-
-	// The new cells go into the old table, so that its Reading stays. If no row or column is left
-	// of the old table, nothing is carried over.
-	g := old
-	g.Header, g.Rows = read.Header, read.Rows
-	wasThere := func(origin int) bool { return origin >= 0 }
-	isAnotherTable := !slices.ContainsFunc(slices.Concat(rows, columns), wasThere)
-	if isAnotherTable {
-		g, before = read, listState{}
-	}
-	g.Typed = true
-
-	// The Reading and the highlight refer to columns and rows by name, so the names are updated.
-	column := renameMapper(columns, meaning.Distinct(old.Header), meaning.Distinct(g.Header))
-	g.Reading.Labels = column(g.Reading.Labels)
-	g.Reading.Series = builder.Map(g.Reading.Series, column)
-	g, _ = meaning.Reanalyse(old, g) // finds the column that names the rows
-	row := renameMapper(rows, meaning.RowNames(old), meaning.RowNames(g))
-	g.Reading.Totals = builder.Map(g.Reading.Totals, row)
-	g.Reading.Parts = builder.Map(g.Reading.Parts, row)
-	c.Highlight = row(before.Highlight)
-	g, _ = meaning.Reanalyse(old, g) // once more, now with the renamed totals and parts
-
-	c.Data.Table = g
-
-	for _, spare := range before.Spare {
-		// Each new row gets the hidden cell of the old row that it came from. An empty cell is put
-		// in front, so that an added row, whose origin is -1, gets that one.
-		cells := append([]string{""}, spare.Cells...)
-		spare.Cells = builder.Map(rows, func(origin int) string { return cells[origin+1] })
-		b.work.HiddenColumns = append(b.work.HiddenColumns, spare)
+	typed, problem := listtext.ReadTable(text)
+	if problem.Empty() {
+		after := withTypedCells(before, typed)
+		b.work.Edition.Content.Data.Table = after.Table
+		b.work.Edition.Content.Highlight = after.Highlight
+		b.work.HiddenColumns = after.Spare
 	}
 	return problem
-}
-
-// renameMapper returns a function from a name before an edit to the name after it. origins[i] is
-// the index in before of after[i], or -1. A name that is unknown, or whose row or column is gone,
-// is returned unchanged.
-func renameMapper(origins []int, before, after []string) func(string) string {
-	return func(name string) string {
-		if old := slices.Index(before, name); old >= 0 && slices.Contains(origins, old) {
-			return after[slices.Index(origins, old)]
-		}
-		return name
-	}
 }
 
 // takes reports whether something that is pasted outside the box belongs in it. Cells do not belong

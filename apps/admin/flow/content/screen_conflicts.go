@@ -23,10 +23,11 @@ type rivals struct {
 // rivalsDuration limits the search for rivals, counted from an item's beginning.
 const rivalsDuration = 31 * 24 * time.Hour
 
-// findRivals updates mo.rivals by comparing the screens' timelines with and without an item.
+// findRivals updates mo.rivals for an item, unless its settings and the office are unchanged.
 func (mo *monitor) findRivals(item signage.Item) {
+	// The content is left out, so that the item counts even while it is empty, and typing changes nothing.
 	edition := *item.Edition()
-	edition.Content = signage.Content{Kind: signage.Notice} // so that it is shown even while it is empty, and typing changes nothing
+	edition.Content = signage.Content{Kind: signage.Notice}
 	if item.Edition().MayWarn() {
 		edition.Content.Kind = signage.Outage // which nothing hides
 	}
@@ -35,46 +36,58 @@ func (mo *monitor) findRivals(item signage.Item) {
 	if subject == mo.rivals.subject && mo.office.version == mo.rivals.version {
 		return
 	}
-	mo.rivals = rivals{subject: subject, version: mo.office.version}
-
-	// others keeps the published items that could hide this item or be hidden by it. Items of the
-	// same rank share the screen, and a fallback gives way to everything, so neither is a rival.
-	others := mo.office.signage
-	others.Alerts = nil
-	others.Items = slices.DeleteFunc(slices.Clone(others.Items), func(i signage.Item) bool {
-		if i.ID == item.ID || i.Live == nil || mo.office.hasEnded(i, i.Live) {
-			return true
-		}
-		hasSameRank := i.Live.Class == edition.Class && i.Live.Priority == edition.Priority
-		return hasSameRank || i.Live.Class == signage.Fallback
-	})
-	if len(others.Items) == 0 || edition.Class == signage.Fallback {
-		return
-	}
 
 	item.Version = signage.Version{Phase: signage.Published, Live: &edition}
-	// The item alone tells when it is due. For those times, the others are compared with and
-	// without it.
-	only := signage.State{Items: []signage.Item{item}}
-	both := others
-	both.Items = append(slices.Clip(others.Items), item)
-	for _, screen := range distinctScreens(mo.office.screensOf(edition.Audience), others.Items) {
-		q := mo.office.queryOn(screen, max(mo.office.now, edition.Schedule.From))
-		for _, on := range only.Timeline(q, q.At.Add(rivalsDuration)) {
-			q.At = on.From
-			if len(on.Items) > 0 {
-				mo.rivals.compare(item.ID, both.Timeline(q, on.Until), others.Timeline(q, on.Until))
+	mo.rivals = mo.office.rivalsOf(item)
+	mo.rivals.subject = subject
+	mo.rivals.version = mo.office.version
+}
+
+// rivalsOf compares the screens' timelines with and without a published item.
+func (ov *officeView) rivalsOf(item signage.Item) (r rivals) {
+	without := ov.signage
+	without.Alerts = nil
+	without.Items = ov.possibleRivals(item)
+	if len(without.Items) == 0 || item.Live.Class == signage.Fallback {
+		return r
+	}
+	with := without
+	with.Items = append(slices.Clip(without.Items), item)
+
+	// The item alone tells when it is due, and only those times are compared.
+	alone := signage.State{Items: []signage.Item{item}}
+	for _, screen := range distinctScreens(ov.screensOf(item.Live.Audience), without.Items) {
+		q := ov.queryOn(screen, max(ov.now, item.Live.Schedule.From))
+		for _, due := range alone.Timeline(q, q.At.Add(rivalsDuration)) {
+			q.At = due.From
+			if len(due.Items) > 0 {
+				r.compare(item.ID, with.Timeline(q, due.Until), without.Timeline(q, due.Until))
 			}
 		}
 	}
 
 	// Warnings are never hidden, so they are still shown while the item is hidden, and compare has
-	// listed them in above. An ordinary item without a higher priority cannot be what hides the item,
-	// so it is taken out again.
-	mo.rivals.above = slices.DeleteFunc(mo.rivals.above, func(id signage.ItemID) bool {
-		other, _ := others.Item(id)
-		return other.Live.Class == signage.Ordinary && other.Live.Priority <= edition.Priority
+	// listed them in above. An ordinary item without a higher priority cannot be what hides the item.
+	r.above = slices.DeleteFunc(r.above, func(id signage.ItemID) bool {
+		other, _ := without.Item(id)
+		return other.Live.Class == signage.Ordinary && other.Live.Priority <= item.Live.Priority
 	})
+	return r
+}
+
+// possibleRivals returns the other published items that could hide an item or be hidden by it. Items
+// of the same rank share the screen, and a fallback gives way to everything, so neither is a rival.
+func (ov *officeView) possibleRivals(item signage.Item) (all []signage.Item) {
+	for _, other := range ov.signage.Items {
+		if other.ID == item.ID || other.Live == nil || ov.hasEnded(other, other.Live) {
+			continue
+		}
+		hasSameRank := other.Live.Class == item.Live.Class && other.Live.Priority == item.Live.Priority
+		if !hasSameRank && other.Live.Class != signage.Fallback {
+			all = append(all, other)
+		}
+	}
+	return all
 }
 
 // distinctScreens returns one screen of each group of screens that have the same settings, such as

@@ -83,17 +83,17 @@ func (pb *itemPages) lingeringNote(item signage.Item) {
 }
 
 // correctWithdrawalLine replaces the notice that an item is off the screens, while some may still
-// show it.
+// show it. Screens report only when a page is built, so the notice could not say that at first.
 func (pb *itemPages) correctWithdrawalLine() {
-	withdrawals := []string{"editor.done.withdraw", "editor.done.withdraw_here", "onweb.done.withdraw", "onweb.done.withdraw_here"}
-	if !slices.Contains(withdrawals, pb.Page.Line.Text.Key) {
+	last, _ := pb.list.undo.action.(itemChange)
+	if !last.isWithdrawal || !pb.route.showsNotice(pb.list.undo.notice) {
 		return
 	}
-	item, known := pb.office.signage.Item(pb.list.undo.item.Item)
+	item, known := pb.office.signage.Item(last.item.Item)
 	if !known {
 		return
 	}
 	if text := pb.monitor.lingeringText("editor.done.withdraw_partly", item); !text.Empty() {
-		pb.Page.Line.Text = text
+		pb.Page.Line.Text = pb.office.withPredecessorsEnd(text, item)
 	}
 }

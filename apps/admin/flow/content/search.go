@@ -104,3 +104,12 @@ func (ps *parts) onOpen(hit string) {
 		ps.playlist.openPlaylist()
 	}
 }
+
+// searchWords returns the text by which an item is found, besides its title.
+func searchWords(c *signage.Content) string {
+	words := c.Text.Own(c.Main()) + " " + c.Footnote.Own(c.Main()) + " " + c.Place + " " + c.Streets
+	for _, m := range c.Media {
+		words += " " + m.Description.Own(c.Main())
+	}
+	return words
+}

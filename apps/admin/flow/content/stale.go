@@ -26,7 +26,7 @@ func (mo *monitor) findStale() {
 
 	mo.stale = staleState{key: key, reasons: map[signage.ItemID]staleReason{}}
 	for _, item := range mo.office.signage.Items {
-		if reason := mo.staleReasonOf(item); reason != notStale && !item.IsCancelled(item.Live) {
+		if reason := mo.office.staleReasonOf(item); reason != notStale && !item.IsCancelled(item.Live) {
 			mo.stale.reasons[item.ID] = reason
 		}
 	}

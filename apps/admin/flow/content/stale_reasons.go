@@ -3,11 +3,14 @@ package content
 import (
 	"time"
 
-	"okienko/internal/text/phrase"
-	"okienko/internal/ui/screen"
 	"okienko/office/plan"
+	"okienko/office/queue"
 	"okienko/office/signage"
 )
+
+// An item that nobody takes down goes on telling residents something that may have become false. This
+// file decides when to ask about a published item. Its age is counted from when it was last published
+// (Switched), or from its own later beginning. Saving the same edition again confirms it.
 
 // staleReason is a reason to ask whether a published item is still true. The item does not change
 // until somebody answers.
@@ -27,121 +30,58 @@ const (
 	oneMonth         = daysInMonth * 24 * time.Hour
 )
 
-// staleReasonOf returns why an item may be out of date, or notStale. For example, an outage without
-// an end is questioned after two days, and again a week after each time that somebody confirms it.
-func (mo *monitor) staleReasonOf(item signage.Item) staleReason {
+// staleReasonOf returns why an item may be out of date, or notStale.
+func (ov *officeView) staleReasonOf(item signage.Item) staleReason {
 	e := item.Live
-	if _, isOpen := mo.office.missingClosureOf(item, e); isOpen {
+	if _, isOpen := ov.missingClosureOf(item, e); isOpen {
 		return officeOpen
 	}
 	if e == nil || !needsEnd(e) {
 		return notStale
 	}
 
-	// Switched is when the item was last published or taken down. The item's age is counted from
-	// then, or from its own later beginning.
-	begins := beginning(e, item.Switched)
-	switch end := e.Schedule.Until; {
-	case end != 0: // the question stays for a month after the end, since the item may be needed back
-		if mo.office.now < end.Add(oneMonth) && saysFurtherNotice(&e.Content) && !item.IsConfirmed() {
+	// This question stays for a month after the end, since the item may be needed back.
+	if end := e.Schedule.Until; end != 0 {
+		if ov.now < end.Add(oneMonth) && saysFurtherNotice(&e.Content) && !item.IsConfirmed() {
 			return cutShort
 		}
-	case e.Content.Kind == signage.Outage || e.Content.Kind == signage.Warnings || e.Urgent:
-		due := begins.Add(firstOutageCheck)
-		if item.Changed >= due && item.IsConfirmed() {
-			due = item.Changed.Add(nextOutageCheck)
-		}
-		if due <= mo.office.now {
+		return notStale
+	}
+
+	if e.Content.Kind == signage.Outage || e.Content.Kind == signage.Warnings || e.Urgent {
+		if outageCheck(item) <= ov.now {
 			return openOutage
 		}
-	case !e.ForEver && e.Consent.Until == 0:
-		// An item without an end is questioned after a month. If an end would follow from its
-		// dates, it is questioned at that time, and one that hides all other items after its first
-		// day.
-		due := begins.Add(oneMonth)
-		if implied := mo.office.impliedEnd(e, item.Switched); implied != 0 {
-			due = implied
-		} else if e.HidesOthers() {
-			due = mo.office.endOfDay(begins)
-		}
-		if due <= mo.office.now {
-			return oldWithoutEnd
-		}
+		return notStale
+	}
+
+	if !e.ForEver && e.Consent.Until == 0 && ov.ageCheck(item) <= ov.now {
+		return oldWithoutEnd
 	}
 	return notStale
 }
 
-// staleText returns the question about an item that may be out of date.
-func (mo *monitor) staleText(item signage.Item) phrase.Text {
-	e := item.Live
-	title := mo.office.localize(titleOf(item.Live))
-	switch reason := mo.stale.reasons[item.ID]; {
-	case reason == officeOpen:
-		return phrase.T("showtime.office.doubt", "Title", title)
-	case reason == openOutage:
-		return phrase.T("editor.doubt.outage", "Title", title)
-	case reason == cutShort && mo.office.hasPastDate(e):
-		return phrase.T("editor.doubt.ended", "Title", title, "Day", mo.office.momentInSentence(e.Schedule.Until, dayEnd))
-	case reason == cutShort:
-		return phrase.T("editor.doubt.ends", "Title", title, "Day", mo.office.momentInSentence(e.Schedule.Until, dayEnd))
+// outageCheck returns when an outage without an end is questioned: after two days, and again a week
+// after each time that somebody confirms it.
+func outageCheck(item signage.Item) queue.Moment {
+	first := beginning(item.Live, item.Switched).Add(firstOutageCheck)
+	if item.Changed >= first && item.IsConfirmed() {
+		return item.Changed.Add(nextOutageCheck)
 	}
-	published := mo.office.momentOn(mo.office.dateOf(item.Switched), 0)
-	return phrase.T("editor.overdue", "Day", mo.office.momentInSentence(published, dayStart))
+	return first
 }
 
-// staleNote asks beside an item whether it is still true. The item's usual buttons take it down or
-// give it another end.
-func (pb *itemPages) staleNote(item signage.Item) {
-	pb.missingClosureNote(item)
-	reason := pb.monitor.stale.reasons[item.ID]
-	if item.Live != nil && reason != notStale && reason != officeOpen && pb.office.worksFor(item.Unit) {
-		pb.Warning(pb.monitor.staleText(item), pb.staleAnswers(item)...)
+// ageCheck returns when any other item without an end is questioned: when its own dates would have
+// ended it, or else after a month. One that hides all other items is questioned after its first day.
+func (ov *officeView) ageCheck(item signage.Item) queue.Moment {
+	if implied := ov.impliedEnd(item.Live, item.Switched); implied != 0 {
+		return implied
 	}
-}
-
-// staleAnswers returns the buttons that answer the question. Each saves the published edition again.
-func (pb *itemPages) staleAnswers(item signage.Item) (all []screen.Item) {
-	e := *item.Live
-	reason := pb.monitor.stale.reasons[item.ID]
-	// A newer edition that differs only in its screens does not count as a correction.
-	e.Audience = item.Edition().Audience
-	isSent := item.Phase == signage.Published || item.Phase == signage.Submitted
-	if !sameEdition(&e, item.Edition()) || !isSent {
-		return nil // an answer would replace somebody's correction
+	begins := beginning(item.Live, item.Switched)
+	if item.Live.HidesOthers() {
+		return ov.endOfDay(begins)
 	}
-
-	if reason == openOutage {
-		return pb.resend("still_holds", item, e)
-	}
-
-	endless := e
-	if !e.HidesOthers() {
-		endless.Schedule.Until = 0
-		endless.ForEver = true
-		all = pb.resend("keep_for_ever", item, endless)
-		if all != nil && pb.office.hasPastDate(&e) {
-			all[0].Label = phrase.T("editor.do.show_again")
-		}
-	}
-	if reason == cutShort {
-		all = append(all, pb.resend("keep_end", item, e)...)
-	}
-	return all
-}
-
-// resend returns a button that saves an edition in the item's phase, or submits it if the user may
-// not publish it.
-func (pb *itemPages) resend(id string, item signage.Item, e signage.Edition) []screen.Item {
-	c := pb.approval.orSubmitted(signage.SaveItem{Ref: item.Ref(), Edition: e, Phase: item.Phase})
-	done := id
-	if c.Phase == signage.Submitted {
-		done = pb.office.saveID(c, string(c.Phase))
-	}
-
-	if pb.office.env.Forbids(c) != nil {
-		return nil
-	}
-	return []screen.Item{pb.button(id, func() { pb.sender.send(c, c.Ref, pb.office.doneText(done, &e)) })}
+	return begins.Add(oneMonth)
 }
 
 // isResponsibleFor reports whether the user is asked about an item. That applies to its author, and

@@ -2,9 +2,7 @@ package content
 
 import (
 	"slices"
-	"strconv"
 
-	"okienko/internal/sheets/table"
 	"okienko/internal/sheets/table/meaning"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
@@ -12,19 +10,19 @@ import (
 	"okienko/office/signage"
 )
 
-// tableEditor changes the table of the edited item. A table has cells, and a reading that says what
-// they mean, such as which column has the labels. Package meaning works that out again after each
-// change.
-type tableEditor struct {
-	office *officeView
-	route  *route
-	editor *editor
-}
+// A table, or the numbers of a chart, is a signage.Grid. It has cells, and a Reading that says what
+// they mean, such as which column has the labels. Package meaning works that out, and must do so
+// again after each change. So every change of the edited item's table goes through editGrid. This
+// file also has the pages on which a column is renamed, moved or removed.
 
 // grid returns the edited item's table as it is edited.
-func (te *tableEditor) grid() signage.Grid {
-	return meaning.Analysed(meaning.FromLegacy(te.editor.buffer.Edition.Content.Data.Table))
+func (it editedItem) grid() signage.Grid {
+	return meaning.Analysed(meaning.FromLegacy(it.buffer.Edition.Content.Data.Table))
 }
+
+// hasRejectedRows reports whether the table's box has text that was not understood. Any other change
+// of the table must then wait, since it would write the box anew and lose that text.
+func (w *EditBuffer) hasRejectedRows() bool { return !w.Typed[tableLines].Error.Empty() }
 
 func cloneCells(g signage.Grid) signage.Grid {
 	g.Header = slices.Clone(g.Header)
@@ -33,15 +31,15 @@ func cloneCells(g signage.Grid) signage.Grid {
 }
 
 // editGrid changes the edited item's table, and works out again what it means.
-func (te *tableEditor) editGrid(change func(*signage.Grid)) {
-	before := te.grid()
+func (it editedItem) editGrid(change func(*signage.Grid)) {
+	before := it.grid()
 	g := cloneCells(before)
 	change(&g)
 	if len(g.Header) == 0 {
-		g, te.editor.buffer.HiddenColumns = signage.Grid{}, nil
+		g, it.buffer.HiddenColumns = signage.Grid{}, nil
 	}
 
-	te.editor.buffer.Edition.Content.Data.Table, _ = meaning.Reanalyse(before, g)
+	it.buffer.Edition.Content.Data.Table, _ = meaning.Reanalyse(before, g)
 }
 
 // renameColumn changes a heading. The user's choices of labels and series name columns by heading,
@@ -55,99 +53,18 @@ func renameColumn(g *signage.Grid, n int, text string) phrase.Text {
 	return problem
 }
 
-// column is a column of the edited table. A column that is not shown, also called spare, is kept in
-// the buffer so that it can be ticked again.
-type column struct {
-	table.Column
-	shown bool
-}
-
-// allColumns returns the columns of the edited item's table, with the spare ones in their places.
-func (te *tableEditor) allColumns() (all []column) {
-	g := te.grid()
-	for i, name := range g.Header {
-		cells := builder.Map(g.Rows, func(row []string) string { return row[i] })
-		all = append(all, column{Column: table.Column{Name: name, Cells: cells}, shown: true})
-	}
-	for _, c := range te.editor.buffer.HiddenColumns {
-		all = slices.Insert(all, min(c.Index, len(all)), column{Column: c})
-	}
-	return all
-}
-
-// setColumns is the reverse of allColumns.
-func (te *tableEditor) setColumns(all []column) {
-	te.editGrid(func(g *signage.Grid) {
-		g.Header = nil
-		g.Rows = make([][]string, len(g.Rows))
-		te.editor.buffer.HiddenColumns = nil
-		for place, c := range all {
-			c.Index = place
-			if !c.shown {
-				te.editor.buffer.HiddenColumns = append(te.editor.buffer.HiddenColumns, c.Column)
-				continue
-			}
-			g.Header = append(g.Header, c.Name)
-			for i := range g.Rows {
-				g.Rows[i] = append(g.Rows[i], c.Cells[i])
-			}
-		}
-	})
-}
-
-// columnChoice offers a table's columns to be ticked, each with its first cells.
-func (pb *tableControls) columnChoice() {
-	const examples = 3
-	all := pb.tables.allColumns()
-	if len(all) < 2 {
-		return
-	}
-
-	var options []builder.Option
-	for i, c := range all {
-		first := slices.Clone(c.Cells[:min(len(c.Cells), examples)])
-		options = append(options, builder.Option{
-			ID: strconv.Itoa(i), Label: orUntitled(c.Name), Detail: joinDetails(first...), On: c.shown, Choose: func() { pb.tables.tickColumn(i) },
-		})
-	}
-	pb.dropDown("shown_columns", options).MultiSelect = true
-}
-
-// tickColumn shows or hides column i of allColumns, or says why it cannot.
-func (te *tableEditor) tickColumn(i int) {
-	all := te.allColumns()
-	shown := len(te.editor.buffer.Edition.Content.Data.Table.Header)
-	switch {
-	case !te.editor.buffer.Typed[tableLines].Error.Empty(): // the box would be rewritten, and lose its invalid text
-		te.route.nav.Warn(phrase.T("editor.line_mend"))
-	case all[i].shown && shown == 1:
-		te.route.nav.Warn(phrase.T("editor.line_last_column"))
-	case !all[i].shown && shown >= signage.MaxWideColumns:
-		te.route.nav.Warn(phrase.T("editor.line_many_columns", "Most", strconv.Itoa(signage.MaxWideColumns)))
-	default:
-		all[i].shown = !all[i].shown
-		te.setColumns(all)
-
-		omitted := &te.editor.buffer.Edition.Content.Data.Table.Omitted
-		if at := slices.Index(omitted.Columns, all[i].Name); at >= 0 && all[i].shown {
-			omitted.Columns = slices.Concat(omitted.Columns[:at], omitted.Columns[at+1:])
-		}
-		te.editor.markChanged()
-	}
-}
-
 // columns returns the listing of a table's columns. Adding, removing or moving a column does the
 // same to its cells.
 func (pb *rowPages) columns() listing {
 	header := pb.editor.buffer.Edition.Content.Data.Table.Header
 	each := func(change func(cells []string) []string) {
-		pb.tables.editGrid(func(g *signage.Grid) { g.Header, g.Rows = change(g.Header), builder.Map(g.Rows, change) })
+		pb.editor.editGrid(func(g *signage.Grid) { g.Header, g.Rows = change(g.Header), builder.Map(g.Rows, change) })
 	}
 	return listing{
 		id: "columns", count: len(header), maxCount: signage.MaxWideColumns,
 		form: func(n int) {
 			pb.fields.field("column", header[n], func(text string) (problem phrase.Text) {
-				pb.tables.editGrid(func(g *signage.Grid) { problem = renameColumn(g, n, text) })
+				pb.editor.editGrid(func(g *signage.Grid) { problem = renameColumn(g, n, text) })
 				return problem
 			})
 		},
@@ -165,7 +82,7 @@ func (pb *tableControls) columnOpener() {
 	heading := func(n int) phrase.Text { return l.row(n).Text }
 	const noneChosen = -1
 	pb.Select(l.id, "table.field.column", builder.OneOf(noneChosen, func(n int) {
-		if pb.editor.buffer.Typed[tableLines].Error.Empty() {
+		if !pb.editor.buffer.hasRejectedRows() {
 			pb.editor.openRow(l, n)
 		} else {
 			pb.route.nav.Warn(phrase.T("editor.line_mend"))

@@ -10,7 +10,6 @@ import (
 	"okienko/internal/sheets/table"
 	"okienko/internal/sheets/table/meaning"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
 	"okienko/office/signage"
 )
 
@@ -58,172 +57,99 @@ func headingAndText(found table.Table, pasted string) string {
 	return beginning + cmp.Or(gap, " ") + rest
 }
 
-// takeTable reads a file's table into the edited item. had is the table that it replaces, whose
-// shape and choice of columns stay.
-func (te *tableEditor) takeTable(f ImportedFile, had signage.Grid) {
-	before := te.editor.buffer.file.found
-	replaces := len(had.Rows) > 0
-	// If the replaced table has no file in memory, as in a saved item, its text counts as the
-	// user's own.
-	ownText := replaces && (te.editor.buffer.file.ownText || len(before.Grid.Rows) == 0)
-
-	te.editor.buffer.HiddenColumns = nil
-	te.editor.buffer.file = tableFile{book: f.Book, pastedLines: f.pastedLines, replaces: replaces, ownText: ownText}
-	if len(f.Book) > 0 {
-		// The earlier file's lines are kept, so that readTable can tell them from the user's own words.
-		te.editor.buffer.file.found = table.Table{Title: before.Title, Text: before.Text, Below: before.Below}
-		te.readTable(signage.Reading{TopLine: had.Reading.TopLine}, !replaces /* suggest */, had)
-	}
-}
-
-// rereadTable reads the file in another way. A shape that was only suggested is suggested anew.
-func (te *tableEditor) rereadTable(r signage.Reading) {
-	c := &te.editor.buffer.Edition.Content
-	kind, shape := meaning.BestShape(te.editor.buffer.file.found.Grid)
-	var had signage.Grid
-	// The choice of columns stays only while the sheet and the row of headings are the same.
-	if read := te.editor.buffer.file.found.Grid; r.Sheet == read.Outline.Sheet && r.HeadingRow == read.Reading.HeadingRow {
-		had = te.grid()
-	}
-	wasSuggested := c.Kind == kind && c.Shape == shape
-	te.readTable(r, wasSuggested, had)
-}
-
-// readTable fills the edited item from its file. If suggest is true, the table also chooses the
-// item's kind and shape. had is an earlier table, whose choice of columns stays.
-func (te *tableEditor) readTable(r signage.Reading, suggest bool, had signage.Grid) {
-	w, c := te.editor.buffer, &te.editor.buffer.Edition.Content
-	r.Level = te.office.level
-	found, err := w.file.read(r)
-	if err != nil {
-		te.route.nav.Warn(phrase.T("table.form.no_table"))
-		return
-	}
-
-	// The title follows the file only while it is still the previous reading's title, and the user
-	// has not typed in it.
-	if _, typed := w.Typed["title"]; !typed && c.MainTitle() == w.file.found.Title {
-		*te.editor.mainText(&c.Title) = found.Title
-	}
-	w.takeLines(found)
-	if slices.Equal(found.Grid.Header, had.Header) { // the user has kept these headings before
-		found.HasAmbiguousHeadings = false
-	}
-
-	w.file.found = found
-	w.HiddenColumns = found.Spare
-	c.Data.Table = cloneCells(found.Grid)
-	c.Data.Table.Outline = signage.Outline{}
-
-	if suggest {
-		kind, shape := meaning.BestShape(found.Grid)
-		hadSpecialShape := c.Shape == signage.Progress || c.Shape == signage.League
-		// Bars means that no special shape was recognised. That only ends a special one, and leaves
-		// any other choice alone.
-		if shape != signage.Bars || hadSpecialShape {
-			c.Kind, c.Shape = kind, shape
-		}
-	}
-
-	te.keepColumns(had)
-	te.dropUnfitShape()
-	if c.Shape == signage.League {
-		c.Highlight = cmp.Or(c.Highlight, meaning.HomeTeam(found.Grid, te.office.plan.Name.Main()))
-	}
-	te.editor.markChanged()
-}
-
-// takeLines makes the lines around a table the edited item's text and footnote, unless those are
-// the user's own.
-func (w *EditBuffer) takeLines(found table.Table) {
-	c := &w.Edition.Content
-	w.file.untaken = ""
-
-	// take replaces the text in *own with the file's lines, if it still equals earlier, the lines
-	// of the previous reading. Otherwise the lines are noted in untaken, so that the form can say
-	// that they are not on the slide.
-	take := func(id string, own *string, earlier, lines string) {
-		if _, typed := w.Typed[id]; typed || w.file.ownText || *own != earlier {
-			w.file.untaken += lines + "\n"
-		} else {
-			*own = lines
-		}
-	}
-
-	earlierText, earlierFootnote := w.file.found.Texts()
-	text, footnote := found.Texts()
-	take("text", c.Text.At(c.Main()), earlierText, text)
-	take("footnote", c.Footnote.At(c.Main()), earlierFootnote, footnote)
-}
-
-// keepColumns shows and charts the columns that the user chose for an earlier edition of the edited
-// item's table.
-func (te *tableEditor) keepColumns(had signage.Grid) {
-	all := te.allColumns()
-
-	// kept says of each column whether the earlier table showed it. It is nil if the file holds a
-	// different table, whose columns are then left as they are.
-	kept := table.Successors(builder.Map(all, func(c column) string { return c.Name }), had.Header)
-	if kept == nil {
-		return
-	}
-
-	// The kept columns are shown as far as there is room. omitted names those that did not fit, and
-	// those that the earlier table had already omitted.
-	room := signage.MaxWideColumns
-	var omitted []string
-	for i, c := range all {
-		all[i].shown = kept[i] && room > 0
-		if all[i].shown {
-			room--
-		} else if kept[i] || slices.Contains(had.Omitted.Columns, c.Name) {
-			omitted = append(omitted, c.Name)
-		}
-	}
-
-	te.setColumns(all)
-	te.editGrid(func(g *signage.Grid) {
-		g.Omitted.Columns = omitted
-		g.Reading.Labels = had.Reading.Labels
-		g.Reading.Series = table.Renamed(had.Reading.Series, g.Header)
-	})
-}
-
-// titleOffer offers the title of a file that has replaced the item's table.
-func (pb *tableControls) titleOffer() {
-	c := &pb.editor.buffer.Edition.Content
-	title := pb.editor.buffer.file.found.Title
-	if pb.editor.buffer.file.replaces && len(c.Unsaid(title, c.Main())) > 0 {
-		pb.Warning(phrase.T("table.form.other_title", "Title", title), pb.Button("table_title", phrase.T("table.form.take_title"), func() {
-			*pb.editor.mainText(&c.Title) = title
-			delete(pb.editor.buffer.Typed, "title")
-			pb.editor.markChanged()
-		}))
-	}
-}
-
-// omittedLineNotes returns notes about the file's title and lines that are not on the slide,
-// because the item has its own.
-func (te *tableEditor) omittedLineNotes() (notes []signage.Note) {
-	c, file := te.editor.buffer.Edition.Content, te.editor.buffer.file
-	note := func(key, lines string) {
-		if unsaid := c.Unsaid(lines, c.Main()); len(unsaid) > 0 {
-			notes = append(notes, signage.Note{Key: key, Pairs: []string{"Names", strings.Join(unsaid, "; ")}})
-		}
-	}
-	if !file.replaces { // otherwise titleOffer speaks of the title
-		note(table.NoteAside, file.found.Title)
-	}
-	note(table.NoteLines, file.untaken)
-	return notes
-}
-
 // isEditedByHand reports whether the table differs from its file, so that reading the file again
 // would lose changes.
-func (te *tableEditor) isEditedByHand() bool {
-	g, read := te.grid(), te.editor.buffer.file.found.Grid
+func (it editedItem) isEditedByHand() bool {
+	g, read := it.grid(), it.buffer.file.found.Grid
 	if len(read.Rows) == 0 {
 		return false
 	}
 	return !reflect.DeepEqual(g.Rows, read.Rows) || !slices.Equal(g.Header, read.Header)
+}
+
+// takeTable reads a file's table into the edited item. had is the table that it replaces, whose
+// shape and choice of columns stay. For any other file, it only forgets the earlier table's file.
+func (it editedItem) takeTable(f ImportedFile, had signage.Grid) {
+	w, earlier := it.buffer, it.buffer.file
+	replaces := len(had.Rows) > 0
+
+	// If the replaced table has no file in memory, as in a saved item, its text counts as the
+	// user's own.
+	ownText := replaces && (earlier.ownText || len(earlier.found.Grid.Rows) == 0)
+	w.HiddenColumns = nil
+	w.file = tableFile{book: f.Book, pastedLines: f.pastedLines, replaces: replaces, ownText: ownText}
+	if len(f.Book) == 0 {
+		return
+	}
+
+	// The earlier file's lines are kept, so that takeLines can tell them from the user's own words.
+	w.file.found = table.Table{Title: earlier.found.Title, Text: earlier.found.Text, Below: earlier.found.Below}
+	it.readTable(signage.Reading{TopLine: had.Reading.TopLine}, !replaces /* suggestsShape */, had)
+}
+
+// rereadTable reads the file in another way. A shape that was only suggested is suggested anew.
+func (it editedItem) rereadTable(r signage.Reading) (problem phrase.Text) {
+	c, read := &it.buffer.Edition.Content, it.buffer.file.found.Grid
+	kind, shape := meaning.BestShape(read)
+	wasSuggested := c.Kind == kind && c.Shape == shape
+
+	// The choice of columns stays only while the sheet and the row of headings are the same.
+	var had signage.Grid
+	if r.Sheet == read.Outline.Sheet && r.HeadingRow == read.Reading.HeadingRow {
+		had = it.grid()
+	}
+	return it.readTable(r, wasSuggested, had)
+}
+
+// readTable fills the edited item from its file, or returns why it cannot. had is an earlier table,
+// whose choice of columns stays.
+func (it editedItem) readTable(r signage.Reading, suggestsShape bool, had signage.Grid) (problem phrase.Text) {
+	w, c := it.buffer, &it.buffer.Edition.Content
+	r.Level = it.office.level
+	found, err := w.file.read(r)
+	if err != nil {
+		return phrase.T("table.form.no_table")
+	}
+	if slices.Equal(found.Grid.Header, had.Header) { // the user has kept these headings before
+		found.HasAmbiguousHeadings = false
+	}
+
+	w.file.untaken = w.takeLines(w.file.found, found)
+	w.file.found = found
+	w.HiddenColumns = found.Spare
+	c.Data.Table = cloneCells(found.Grid)
+	c.Data.Table.Outline = signage.Outline{}
+	it.keepColumns(had)
+
+	if suggestsShape {
+		suggestShape(c, found.Grid)
+	}
+	it.dropUnfitShape()
+	if c.Shape == signage.League {
+		c.Highlight = cmp.Or(c.Highlight, meaning.HomeTeam(found.Grid, it.office.plan.Name.Main()))
+	}
+	return phrase.Text{}
+}
+
+// takeLines makes the lines around a table the item's title, text and footnote. Each of these follows
+// the file only while it is as the earlier reading has left it, and the user has not typed in it.
+// takeLines returns the lines for the text and the footnote that it has not taken.
+func (w *EditBuffer) takeLines(earlier, found table.Table) (untaken string) {
+	c := &w.Edition.Content
+	if _, isTyped := w.Typed["title"]; !isTyped && c.MainTitle() == earlier.Title {
+		*c.Title.At(c.Main()) = found.Title
+	}
+
+	take := func(id string, field *string, earlierLines, lines string) {
+		if _, isTyped := w.Typed[id]; isTyped || w.file.ownText || *field != earlierLines {
+			untaken += lines + "\n"
+		} else {
+			*field = lines
+		}
+	}
+	earlierText, earlierFootnote := earlier.Texts()
+	text, footnote := found.Texts()
+	take("text", c.Text.At(c.Main()), earlierText, text)
+	take("footnote", c.Footnote.At(c.Main()), earlierFootnote, footnote)
+	return untaken
 }

@@ -32,25 +32,25 @@ func (w *EditBuffer) isFileFirstRowAmbiguous() bool {
 
 func (pb *tableControls) firstRowQuestion() {
 	if pb.editor.buffer.isFirstRowAmbiguous() {
-		tableform.AskFirstRow(pb.Builder, pb.tables.grid().Header, pb.onFirstRowAnswer)
+		tableform.AskFirstRow(pb.Builder, pb.editor.grid().Header, pb.onFirstRowAnswer)
 	}
 }
 
 func (pb *tableControls) onFirstRowAnswer(areHeadings bool) {
 	w := pb.editor.buffer
-	if !w.Typed[tableLines].Error.Empty() { // writing the lines anew would lose the typed text
+	if w.hasRejectedRows() {
 		pb.route.nav.Warn(phrase.T("editor.line_mend"))
 		return
 	}
 
-	g := pb.tables.grid()
-	canReread := w.isFileFirstRowAmbiguous() && !pb.tables.isEditedByHand()
+	g := pb.editor.grid()
+	canReread := w.isFileFirstRowAmbiguous() && !pb.editor.isEditedByHand()
 	w.file.found.HasAmbiguousHeadings = false
 	if canReread && !areHeadings {
 		r := w.file.found.Grid.Reading
 		r.Sheet = w.file.found.Grid.Outline.Sheet
 		r.HeadingRow = -1 // none
-		pb.tables.rereadTable(r)
+		pb.reread(r)
 		return
 	}
 

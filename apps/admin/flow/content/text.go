@@ -80,6 +80,10 @@ func (ov *officeView) unitName(id plan.UnitID) string {
 	return cmp.Or(u.Name.In(ov.env.Lang), string(id), ov.localize(phrase.T("editor.office")))
 }
 
+func (ov *officeView) unitNames(units []plan.UnitID) string {
+	return ov.joinFew(builder.Map(units, ov.unitName))
+}
+
 func (ov *officeView) screenName(s signage.Screen) string {
 	return cmp.Or(ov.screenNames[s.ID], string(s.ID), ov.localize(phrase.T("editor.usual_screen")))
 }

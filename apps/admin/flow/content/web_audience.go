@@ -111,27 +111,3 @@ func (pb *editorPages) webChoice() {
 func (pb *editorPages) webLink() {
 	pb.Actions("web_link", pb.Button("web_page", phrase.T("onweb.link"), func() { pb.list.openWeb(pb.editor.buffer.Unit) }))
 }
-
-// leavesWeb reports whether a withdrawal takes an item off the web.
-func leavesWeb(c signage.WithdrawItem, item signage.Item) bool {
-	return item.WebEdition() != nil && (c.For == nil || slices.Contains(c.For.All(), item.Unit))
-}
-
-// commandDoneText is like doneText for a command about a stored item. It mentions the web where the
-// usual text mentions only screens.
-func (ov *officeView) commandDoneText(what string, c signage.Command, item signage.Item) phrase.Text {
-	publishes := what == "approve" || what == "hang_again"
-	if publishes && ov.isShownNowhere(item.Edition()) {
-		what = nowhereID
-	}
-	text := ov.doneText(what, item.Edition())
-	withdrawal, withdraws := c.(signage.WithdrawItem)
-	returnsToWeb := what == "hang_again" && len(item.Edition().Audience.Web) > 0
-	if returnsToWeb || withdraws && leavesWeb(withdrawal, item) {
-		text.Key = "onweb.done." + what
-	}
-	if _, deletes := c.(signage.DeleteItem); withdraws || deletes {
-		return ov.withPredecessorsEnd(text, item)
-	}
-	return text
-}

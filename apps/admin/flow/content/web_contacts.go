@@ -9,6 +9,9 @@ import (
 	"okienko/office/signage"
 )
 
+// A table that goes to the web is public for good, and may be a list of people. Publishing therefore
+// stops once if a table would bring several new telephone numbers or mail addresses there.
+
 // webContactsPrompt asks before a table brings several new telephone numbers or mail addresses to
 // the web. Only the user knows whether they are an institution's or private.
 func (it editedItem) webContactsPrompt() (textPrompt, bool) {

@@ -12,6 +12,9 @@ import (
 	"okienko/office/signage"
 )
 
+// The web and the kiosk show only so many items of a unit, up to a total size. This file finds the
+// items that those limits leave out, so that the list and the status line can name them.
+
 // webToday records which items the web and the kiosk show, and which their limits on number and
 // size leave out. Finding out means encoding them all, so the result is cached until the items or
 // the plan change, or something begins or ends.
