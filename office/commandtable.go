@@ -124,6 +124,7 @@ var commandTable = []commandRow{
 	{free[booking.Book](), web, anyMember, briefly},
 	{free[booking.Confirm](), web, anyMember, briefly},
 	{free[booking.ChangeAddress](), web, anyMember, briefly},
+	{free[booking.ReducePeople](), web, anyMember, briefly},
 	{free[booking.Arrive](), either(staff, inOwnName(kiosks)), anyMember, awaitedUnlessOffline},
 	{free[booking.BookAtKiosk](), either(staff, inOwnName(kiosks)), anyMember, briefly},
 	{free[booking.WaitForEarlier](), web, anyMember, briefly},
@@ -135,6 +136,7 @@ var commandTable = []commandRow{
 	{byFields[booking.Cancel](rightsToCancelBooking, plan.Issue), byChannel, anyMember, briefly},
 	{byFields[booking.Amend](rightsToAmendBooking, plan.Issue), staff, anyMember, briefly},
 	{byFields[booking.MarkRung](rightsToMarkRung, plan.Issue), staff, anyMember, briefly},
+	{byFields[booking.ErasePersonalData](rightsToErasePersonalData, plan.Issue), staff, anyMember, briefly},
 	{byFields[booking.PrintSlip](rightsToPrintSlip, plan.Issue), staff, anyMember, briefly},
 	{byFields[booking.ArrangeInterpreter](rightsToArrangeInterpreter, plan.Issue), staff, anyMember, briefly},
 	{byFields[audittrail.RecordContactView](rightsToViewContacts, plan.Issue), onlyMembers, anyMember, briefly}, // the member that opens a contact records it

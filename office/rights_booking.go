@@ -114,6 +114,10 @@ func rightsToReopenSearch(check permissionCheck, _ Command) []requiredRight {
 	return check.forBookings(nil)
 }
 
+func rightsToErasePersonalData(check permissionCheck, c Command) []requiredRight {
+	return check.forBookings(c.(booking.ErasePersonalData).Bookings)
+}
+
 func rightsToEndFlood(check permissionCheck, c Command) []requiredRight {
 	return check.forBookings(c.(booking.EndFlood).Cancel)
 }

@@ -17,7 +17,7 @@ func TestCommandsThatAKioskAndTheWebMaySend(t *testing.T) {
 		machines.Kiosk: {"ticket_printed", "print_failed", "print_again", "report_printer", "report_speech", "pass_time", "report_back"},
 		machines.Web: {
 			"give_up_online", "postpone", "hold_place", "book_place", "confirm_booking", "move_booking", "cancel_booking", "wait_for_earlier",
-			"decline_earlier", "change_address", "report_pages", "report_flood", "issue_to_phone", "report_back",
+			"decline_earlier", "change_address", "reduce_people", "report_pages", "report_flood", "issue_to_phone", "report_back",
 		},
 	} {
 		for _, c := range office.Commands() {

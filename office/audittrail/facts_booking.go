@@ -105,6 +105,19 @@ func returnFacts(o Office, c booking.ReturnBookings) (facts []Fact) {
 // out of the audit trail.
 func amendFacts(o Office, c booking.Amend) []Fact { return bookingFacts(o, c.Booking, booking.ByStaff) }
 
+// personalDataFacts returns the time and service of each appointment that has no personal data, and an
+// empty value for each that still has some.
+func personalDataFacts(o Office, c booking.ErasePersonalData) (facts []Fact) {
+	for _, id := range c.Bookings {
+		fact := Fact{About: "booking/" + shortHash([]byte(id))}
+		if b, known := o.Bookings.Booking(id); known && !b.HasPersonalData() {
+			fact.Value = formatVisit(o, b)
+		}
+		facts = append(facts, fact)
+	}
+	return facts
+}
+
 // phonedFacts returns an appointment's time and service if staff have marked its holder as
 // telephoned, and otherwise an empty value.
 func phonedFacts(o Office, c booking.MarkRung) []Fact {

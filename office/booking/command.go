@@ -17,7 +17,7 @@ func Commands() []Command {
 	return []Command{
 		// Making and changing bookings.
 		SetZone{}, Hold{}, Book{}, Confirm{}, BookByStaff{}, Move{}, Cancel{}, Arrive{},
-		WaitForEarlier{}, DeclineEarlier{}, ChangeAddress{},
+		WaitForEarlier{}, DeclineEarlier{}, ChangeAddress{}, ReducePeople{},
 
 		// Mail, SMS, failures and recovery.
 		SetMailServer{}, ClaimMail{}, EndMail{}, ReportPages{}, ReportFlood{}, EndFlood{},
@@ -25,7 +25,7 @@ func Commands() []Command {
 
 		// Kiosks, the search by code, and the staff's diary.
 		BookAtKiosk{}, ReportGuesses{}, ReopenSearch{}, UndoAtKiosk{},
-		ArrangeInterpreter{}, PrintSlip{}, Amend{}, MarkRung{},
+		ArrangeInterpreter{}, PrintSlip{}, Amend{}, MarkRung{}, ErasePersonalData{},
 	}
 }
 

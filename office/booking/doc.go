@@ -29,14 +29,14 @@
 // # Files
 //
 //   - booking.go, state.go, command.go, timers.go: the data, and how commands and time change it.
-//   - book.go, confirm.go, change_address.go, kiosk.go, move_cancel.go, amend.go, arrive*.go,
-//     ended.go: the life of a booking.
+//   - book.go, confirm.go, change_address.go, kiosk.go, move_cancel.go, reduce_people.go, amend.go,
+//     arrive*.go, ended.go: the life of a booking.
 //   - slots*.go, schedule.go, unfinished.go: the search for free times.
 //   - request.go, extra.go, vacancy.go: what staff may book beyond the free times.
 //   - seats*.go, review*.go: planning desks, and reacting when the plan changes.
 //   - mail*.go, sms.go, ring.go: notifying holders by mail, SMS or a telephone call.
 //   - alerts.go: what an alert, such as an evacuation, does to appointments.
 //   - waitlist.go: proposing earlier times.
-//   - contact*.go, token.go, link.go, view*.go: personal data, and who may see what.
+//   - contact*.go, erase.go, token.go, link.go, view*.go: personal data, and who may see what.
 //   - restore*.go, clockjump.go: bringing bookings back after a restore or a wrong date.
 package booking

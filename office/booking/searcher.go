@@ -62,6 +62,19 @@ func (r *Searcher) First(service plan.ServiceID, date calendar.Date) (first queu
 	return first, found
 }
 
+// FreeHours returns the slots of a date that are free for one person. The slots of different offers
+// may overlap.
+func (r *Searcher) FreeHours(service plan.ServiceID, date calendar.Date) (slots []calendar.Span) {
+	search := Search{Service: service, ByStaff: r.channel}
+	sched := r.dayOf(service, date).sched
+	for _, offer := range r.s.offersFor(r.q, search) {
+		for at := range r.s.freeIn(r.q, sched, offer, search, r.now) {
+			slots = append(slots, r.s.Zone.Hours(Booking{At: at, Minutes: offer.Minutes}))
+		}
+	}
+	return slots
+}
+
 // free returns the free times of a date, in order. The search must be for a new booking through r's
 // channel.
 func (r *Searcher) free(search Search, date calendar.Date) []queue.Moment {

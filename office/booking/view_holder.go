@@ -34,6 +34,7 @@ type View struct {
 
 	Unverified       bool `json:"unverified,omitempty"`
 	MayChangeAddress bool `json:"may_change_address,omitempty"` // the office's feature level allows ChangeAddress
+	MayReducePeople  bool `json:"may_reduce_people,omitempty"`  // it is for several people, and ReducePeople would work
 
 	Lengthened bool `json:"lengthened,omitempty"` // see Booking.IsLengthened
 
@@ -128,6 +129,7 @@ func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 
 		Unverified:       b.Unverified,
 		MayChangeAddress: q.AtLevel(feature.ConfirmedAddresses),
+		MayReducePeople:  b.Phase == Booked && b.Places() > 1 && q.AtLevel(feature.SmallerFamilies),
 
 		Earlier:       b.Earlier != 0,
 		ProposedAt:    proposal.At,

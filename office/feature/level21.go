@@ -29,4 +29,10 @@ const (
 
 	// AuditOfInterruptions makes the audit trail tell an interruption from any other pause.
 	AuditOfInterruptions = 21
+
+	// ErasureOnRequest lets staff erase the personal data of several appointments at once.
+	ErasureOnRequest = 21
+
+	// SmallerFamilies lets a family reduce its size online, and keep its time.
+	SmallerFamilies = 21
 )

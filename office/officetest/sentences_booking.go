@@ -60,6 +60,13 @@ var bookingSentences = []sentence{
 		contact.Link = booking.Token("second " + w[0]).ID()
 		return booking.ChangeAddress{Booking: b.ID, Version: b.Version(), Contact: contact}
 	}),
+	officeSentence(aHolder+` comes with a group of (\d+)`, func(_ *Script, w []string) office.Command {
+		people, _ := strconv.Atoi(w[1])
+		return booking.ReducePeople{Booking: bookingsOf(w[0])[0], People: people}
+	}),
+	officeSentence(`the personal data of `+someHolders+` are erased`, func(_ *Script, w []string) office.Command {
+		return booking.ErasePersonalData{Bookings: bookingsOf(w[0])}
+	}),
 	newSentence(`the mail goes out`, (*Script).sendMail),
 	officeSentence(`the pages work since (?:`+aTime+`|never)(?: after a break from `+aTime+`)?`, func(_ *Script, w []string) office.Command {
 		return booking.ReportPages{Since: optionalTime(w[0]), Down: optionalTime(w[1])}
