@@ -23,7 +23,7 @@ import (
 //   - Unconfirmed: if she gave a mail address, the booking may lapse unless she follows the link in
 //     a mail (booking_address.go).
 //   - Booked: the appointment has its own page (booking_appointment.go), where she can
-//     move or cancel it (booking_change.go).
+//     move or cancel it (booking_change.go), or bring fewer people (booking_people.go).
 //
 // There are no cookies. A secret token in the address identifies the booking, and a second secret
 // identifies the browser that books (booking_browser.go).
@@ -145,6 +145,8 @@ func (s *Site) bookingRoutes() {
 		"POST /b/{token}":          (*bookingRequest).onButton,
 		"GET /b/{token}/cancel":    (*bookingRequest).askToCancel,
 		"POST /b/{token}/cancel":   (*bookingRequest).cancel,
+		"GET /b/{token}/people":    (*bookingRequest).askForPeople,
+		"POST /b/{token}/people":   (*bookingRequest).reducePeople,
 		"GET /b/{token}/visit.ics": (*bookingRequest).serveCalendarFile,
 	} {
 		s.handle(pattern, func(req *request) { s.booker.serve(req, page) })
@@ -223,6 +225,7 @@ var bookingNotes = map[string]string{
 	"already": "book.note_already",
 	"changed": "book.note_changed",
 	"moved":   "book.note_moved",
+	"fewer":   "book.note_fewer",
 	"dropped": "book.note_dropped",
 	"address": "book.note_address",
 }

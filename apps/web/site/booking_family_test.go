@@ -54,6 +54,28 @@ func TestAFamilyBooksMovesAndCancelsOnce(t *testing.T) {
 	})
 }
 
+func TestAFamilyReducesItsSizeAndKeepsItsTime(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		w := newTown(t, 1).takingUpTo(5)
+		booked := w.resident().timesFor(4).pick(novemberAt("24 09:00")).send().says(200, isBooked, "Fewer people will come")
+		booked.below("/cancel").says(200, "keep your time", "/people")
+
+		question := booked.below("/people").says(200, "How many people will come?", `value="3"`)
+		question.lacks(`value="4"`)
+		for range 2 { // a double click
+			question.send("people", "2").says(200, "We changed the number", "2 people, about 30 minutes")
+		}
+		for _, wrong := range []string{"3", "0", "-1", "two"} {
+			question.send("people", wrong).says(200, "2 people, about 30 minutes").lacks("We changed the number")
+		}
+
+		question.send("people", "1").says(200, "1 person, about 15 minutes").lacks("Fewer people will come")
+		booked.below("/people").says(200, isBooked)
+		w.calendarIs("24 09:00 booked")
+	})
+}
+
 func TestAFamilyThatCountsAgainKeepsOneHold(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {

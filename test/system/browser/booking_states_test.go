@@ -300,3 +300,21 @@ func (b *booker) auditAlerts() {
 	b.reach(page, "div#alert")
 	b.audit("alert", "book.alert")
 }
+
+func TestThePagesOfASmallerFamily(t *testing.T) {
+	t.Parallel()
+	for _, lang := range i18n.Codes() {
+		t.Run(lang, func(t *testing.T) {
+			b := newBooker(t, lang)
+			b.open(cardsTomorrow + "?people=4")
+			b.pick("24 09:00")
+			b.ClickAndLoad(submit)
+			b.ClickAndLoad("#cancel")
+			b.audit("cancel-family", "book.fewer_instead")
+			b.ClickAndLoad("#fewer")
+			b.audit("fewer", "book.fewer_heading")
+			b.ClickAndLoad(`[name=people][value="3"]`)
+			b.audit("fewer-done", "book.note_fewer")
+		})
+	}
+}
