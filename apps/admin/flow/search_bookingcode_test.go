@@ -37,3 +37,17 @@ func TestTheSearchHandsATelephoneToTheDiary(t *testing.T) {
 		t.Errorf("got %+v, want the search for that number", g.last())
 	}
 }
+
+func TestTheSearchLeadsToErasure(t *testing.T) {
+	for lang, texts := range map[string][]string{"pl": {"usuń dane", "usun dane", "usunięcie danych"}, "en": {"erase data"}, "uk": {"видалити дані"}} {
+		for _, text := range texts {
+			g := withAppointments(t)
+			g.m.prefs.Lang = lang
+			g.press(findID)
+			g.tell(page.Typed{ID: page.SearchID, Text: text}, page.Picked{ID: page.SearchID})
+			if _, isExplained := g.m.Page().Block("diary/erasure_note"); !isExplained {
+				t.Errorf("%q leads to the page %s, want the diary with its note on erasure", text, g.m.Page().Name)
+			}
+		}
+	}
+}

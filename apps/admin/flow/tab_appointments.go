@@ -18,7 +18,7 @@ func appointmentsTab() tab {
 			return m, intents
 		},
 		page:  Model.appointmentsPage,
-		hits:  func(Model) []section.Hit { return appointments.Hits() },
+		hits:  func(m Model) []section.Hit { return appointments.Hits(m.prefs.Lang) },
 		badge: func(m Model, _ section.NavItem) int { return m.appointments.Badge(m.env()) },
 		warnings: warningSource{
 			entry:    section.Appointments,

@@ -96,6 +96,8 @@ func diaryScenes() map[string]flow.Model {
 		"diary-list":    inDiary(press(diary.WeekID)),
 		"diary-remarks": inDiary(page.Picked{ID: diary.GridID, Row: "2"}, press("close"), press(diary.WeekID), press(diary.RemarksID)),
 		"diary-calls":   inDiary(press(diary.CallsID)),
+		"diary-results": inDiary(write(diary.SearchID, "Nowak"), press("enter")),
+		"diary-erasure": inDiary(write(diary.SearchID, "Nowak"), press("enter"), press(diary.EraseID), press(diary.EraseTickPrefix+"1")),
 		"diary-holder":  withHoldersOff(),
 		"diary-block":   blockingAWedding(),
 	}

@@ -82,7 +82,10 @@ func (m *Model) button(a action.Action) screen.Item {
 	switch {
 	case w.HasPending() && !w.ShowsProgress():
 		// Answers usually arrive at once, so leave the buttons unchanged until one is late.
-		_, ok = m.allowsWhenIdle(a)
+		why, ok = m.allowsWhenIdle(a)
+		ok = ok || m.lacksOnlyPIN(why)
+	case m.lacksOnlyPIN(why): // pressing the button asks for the PIN
+		ok = true
 	case !ok && !why.Empty():
 		item.Detail = []phrase.Text{why}
 	}

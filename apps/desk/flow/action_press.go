@@ -88,7 +88,10 @@ func (m *Model) press(a action.Action) []Intent {
 	if a == action.SignIn {
 		m.seating.AcceptName(w)
 	}
-	if why, ok := m.allows(a); !ok {
+	switch why, ok := m.allows(a); {
+	case !ok && m.lacksOnlyPIN(why):
+		return m.askForPIN(part.Request{Action: a})
+	case !ok:
 		m.explainKey(a, why)
 		return nil
 	}

@@ -85,7 +85,7 @@ func TestTypingFindsADayAndAnHour(t *testing.T) {
 	d := atTimes(withAppointments())
 	for typed, want := range map[string]string{
 		"": "23 November 11:00", "14": "23 November 14:00", "14:10": "23 November 14:10", "10": "23 November 11:00",
-		"fri": "27 November 8:00", "fri 1530": "27 November 15:30", "28.11": "30 November 8:00", "1.12 9": "1 December 9:00",
+		"fri": "27 November 8:00", "fri 1530": "27 November 15:30", "from 28.11": "30 November 8:00", "1.12 9": "1 December 9:00",
 		"2 december": "2 December 8:00", "today 14": "23 November 14:00", "tomorrow": "24 November 8:00", "tom 10": "24 November 10:00",
 	} {
 		typeText(d, typed)
@@ -148,8 +148,8 @@ func TestWithoutContactNothingIsPromisedOrBookedLater(t *testing.T) {
 		d.Send(feed.Contact{Since: d.Now})
 		d.Press(Accept)
 		d.Press(Book)
-		if !mentions(d, "agenda.not_now") || selection(d) != "" {
-			t.Errorf("%s: got %+v, want agenda.not_now, and no time selected", name, frontScreen(d).StatusLine)
+		if !mentions(d, "agenda.not_now") || len(controlOf(d, card.TimesID).Rows) > 0 {
+			t.Errorf("%s: got %+v, want agenda.not_now, and no time offered", name, frontScreen(d).StatusLine)
 		}
 		d.Send(feed.Contact{Current: true})
 		d.Wait(time.Minute)

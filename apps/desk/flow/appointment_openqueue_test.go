@@ -139,34 +139,87 @@ func TestTheFirstPINHidesWhatIsOnScreen(t *testing.T) {
 }
 
 func TestASignInReturnsToWhereItBegan(t *testing.T) {
-	for _, name := range []string{"the week", "the card", "the call list", "the called ticket", "the diary's search", "Find"} {
+	for _, name := range []string{"the week", "the card"} { // these are of use without a sign-in too
 		d := withZawadzka().Protect()
 		placesWithPersonalData[name](d)
-		if name != "Find" { // which has begun the sign-in itself
-			d.Press(Lock)
-		}
-		givePIN(d, "zofia")
-		if name == "Find" || name == "the diary's search" {
-			d.Press(Accept)
-		}
-		if !showsZawadzka(d) {
+		d.Press(Lock)
+		if givePIN(d, "zofia"); !showsZawadzka(d) {
 			t.Errorf("%s: the data does not appear: %+v", name, d.Screen())
 		}
 	}
 }
 
-func TestAClerkWithoutAPINChangesNoAppointment(t *testing.T) {
-	for _, keys := range [][]Action{
-		{OpenDiary, Accept, Rebook}, {OpenDiary, Accept, CancelBooking}, {Leave, StopTicketsAndLeave, WithdrawAndLeave},
+func TestALookUpCostsThePINAndNothingElse(t *testing.T) {
+	for _, name := range []string{"the call list", "the called ticket", "the diary's search", "Find", "leaving"} {
+		t.Run(name, func(t *testing.T) {
+			d := withZawadzka().Protect()
+			placesWithPersonalData[name](d)
+			wantScreen(t, d, Locked)
+			if givePIN(d, "zofia"); !showsZawadzka(d) {
+				t.Errorf("the data does not appear: %+v", d.Screen())
+			}
+		})
+	}
+}
+
+func TestAChangeAsksForThePINAndThenGoesOn(t *testing.T) {
+	onCard := func(id string) func(*desktest.Desk) {
+		return func(d *desktest.Desk) {
+			pressAll(d, OpenDiary, Accept)
+			d.SendFormInput(page.Pressed{ID: id})
+		}
+	}
+	for name, c := range map[string]struct {
+		ask  func(*desktest.Desk)
+		want string // on the screen after the PIN
+	}{
+		"the key to move":      {func(d *desktest.Desk) { pressAll(d, OpenDiary, Accept, Rebook) }, card.TimesID},
+		"the key to cancel":    {func(d *desktest.Desk) { pressAll(d, OpenDiary, Accept, CancelBooking) }, "agenda.ask_call_off"},
+		"the button to move":   {onCard(card.MoveID), card.TimesID},
+		"the button to cancel": {onCard(card.CancelID), "agenda.ask_call_off"},
+		"blocking time":        {func(d *desktest.Desk) { d.Press(OpenDiary); pressInDiary(d, diary.BlockID) }, diary.BlockHoursID},
+		"erasing": {func(d *desktest.Desk) {
+			d.Press(OpenDiary)
+			typeText(d, d.Office.Bookings.Bookings[0].Code)
+			pressInDiary(d, diary.EraseID)
+		}, diary.EraseConfirmID},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := withZawadzka().Protect()
+			c.ask(d)
+			wantScreen(t, d, Locked)
+			if givePIN(d, "zofia"); !mentions(d, c.want) {
+				t.Errorf("want %s: %+v", c.want, d.Screen().Card)
+			}
+		})
+	}
+}
+
+func TestAnAbandonedSignInDropsWhatWasAsked(t *testing.T) {
+	for name, abandon := range map[string]func(*desktest.Desk){
+		"Esc":          func(d *desktest.Desk) { d.Press(Cancel) },
+		"walking away": func(d *desktest.Desk) { d.Wait(time.Minute) },
 	} {
 		d := withZawadzka().Protect()
 		before := fmt.Sprint(d.Office.Bookings.Bookings)
-		pressAll(d, keys...)
-		if !mentions(d, "deskpin.sign_in") || mentions(d, card.WhoID) {
-			t.Errorf("%v: want only the offer to sign in: %+v", keys, d.Screen())
-		}
+		pressAll(d, Leave, StopTicketsAndLeave, WithdrawAndLeave)
+		wantScreen(t, d, Locked)
+		abandon(d)
+
+		d.Press(Lock)
+		givePIN(d, "zofia")
+		wantScreen(t, d, Working)
 		if after := fmt.Sprint(d.Office.Bookings.Bookings); after != before || len(d.Refusals) > 0 {
-			t.Errorf("%v: got %s and the refusals %v, want no command", keys, after, d.Refusals)
+			t.Errorf("%s: got %s and the refusals %v, want no command", name, after, d.Refusals)
+		}
+	}
+}
+
+func TestOnlyAClerkWithoutAPINReadsWhoGivesPINs(t *testing.T) {
+	for clerk, want := range map[string]bool{"Anna Kowalska": false, "Maria Łoś": true} {
+		d := seatedAs(desktest.NewWithStaff().OfferAppointments().Protect("anna"), clerk)
+		if got := mentions(afterPressing(d, OpenDiary), "pin.who_gives"); got != want {
+			t.Errorf("%s reads it: got %t, want %t", clerk, got, want)
 		}
 	}
 }

@@ -93,6 +93,7 @@ type Model struct {
 	contrast    contrast.Setting
 	ignoreUntil queue.Moment // input until then was meant for another program
 	popUp       popUp
+	awaitsPIN   *part.Request // what to do after the sign-in that is under way; see signin_request.go
 }
 
 // New returns the initial model.

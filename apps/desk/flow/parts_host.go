@@ -22,6 +22,7 @@ func (f host) Allows(a action.Action) (phrase.Text, bool)         { return f.m.a
 func (f host) AllowsWhenIdle(a action.Action) (phrase.Text, bool) { return f.m.allowsWhenIdle(a) }
 func (f host) CheckActionRight(a action.Action) *queue.Refusal    { return f.m.checkRight(a) }
 func (f host) Perform(a action.Action) []Intent                   { return f.m.perform(a) }
+func (f host) AskForPIN(r part.Request) []Intent                  { return f.m.askForPIN(r) }
 func (f host) Choices() []viewmodel.Choice                        { return f.m.choices() }
 func (f host) IsDialogValid() bool                                { return f.m.isDialogValid() }
 func (f host) IsLocked() bool                                     { return f.m.seating.IsLocked(f.m.env()) }

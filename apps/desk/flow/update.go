@@ -47,6 +47,7 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	if !isHandled {
 		intents = m.dispatch(msg)
 		intents = append(intents, m.performDeferredCall()...)
+		intents = append(intents, m.resumeAfterSignIn(msg)...)
 		if isUserInput(msg) {
 			m.bar.CloseTray()
 		}

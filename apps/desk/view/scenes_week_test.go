@@ -1,6 +1,8 @@
 package view_test
 
 import (
+	"strings"
+
 	"okienko/apps/desk/desktest"
 	"okienko/apps/desk/flow"
 	"okienko/apps/desk/flow/action"
@@ -9,6 +11,7 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
 	"okienko/office/machines"
+	"okienko/office/officetest"
 	"okienko/office/queue"
 )
 
@@ -29,6 +32,25 @@ func pressedWithHoldersOff(keys ...action.Action) *desktest.Desk {
 	return d
 }
 
+// withCrowdedDay books most of today. The first resident has been served, and the second is waiting.
+func withCrowdedDay() *desktest.Desk {
+	d := desktest.New().OfferAppointments().EnableSurnames()
+	d.SignIn("d1")
+	for i, name := range strings.Fields("Bąk Nowak Kowalska Brzęczyszczykiewicz-Wiśniewska Шевченко Nowak Mazur Lis Nowakowski Król") {
+		free := d.Office.Bookings.Free(&d.Office.Queue, booking.Search{Service: "id", ByStaff: booking.ByStaff}, d.Office.Bookings.Zone.Date(d.Now), d.Now)
+		if len(free) > 3 {
+			d.BookFor(booking.Contact{Name: name, Phone: "600 000 014"}, "id", free[i/4])
+		}
+	}
+
+	for i, b := range d.Office.Bookings.Bookings[:2] {
+		d.Do(booking.Arrive{Code: b.Code, Ticket: officetest.ID(900 + i), Lang: "pl", Place: "k", NoPaper: true})
+	}
+	d.Do(queue.ServeNow{Desk: "d1", Ticket: officetest.ID(900)})
+	d.Do(queue.FinishServing{Desk: "d1"})
+	return d
+}
+
 func init() {
 	addScenes(map[string]func() *desktest.Desk{
 		"week-overlap": func() *desktest.Desk {
@@ -42,8 +64,16 @@ func init() {
 			d.AnswerPending()
 			return d
 		},
+		"card-day": func() *desktest.Desk { return wrote(pressed(withCrowdedDay(), action.Book, action.Accept), "15") },
+		"erasure": func() *desktest.Desk {
+			d := pressed(wrote(pressed(withCrowdedDay(), action.OpenDiary), "Nowak"), action.Accept)
+			d.Send(flow.FormInput{Form: d.Screen().Diary.Name, Input: page.Pressed{ID: diary.EraseID}})
+			return d
+		},
 		"week-holder": func() *desktest.Desk { return pressedWithHoldersOff(action.OpenDiary, action.Accept) },
 	},
+		shot{"card-day-pl", "card-day", "pl", 1100, 720},
+		shot{"erasure-uk", "erasure", "uk", 1100, 720},
 		shot{"week-holder-pl", "week-holder", "pl", 1100, 720},
 		shot{"week-overlap-pl", "week-overlap", "pl", 1100, 720},
 		shot{"week-calls-uk-small", "week-calls", "uk", 880, 480},

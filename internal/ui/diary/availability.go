@@ -2,6 +2,8 @@ package diary
 
 import (
 	"maps"
+	"slices"
+	"sync"
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/diary/session"
@@ -59,15 +61,20 @@ type serviceDay struct {
 // costly to repeat for each typed letter.
 type findings struct {
 	available map[serviceDay]availability
-	hours     map[serviceDay]calendar.Span // when the service is open
+	hours     map[serviceDay]calendar.Span   // when the service is open
+	freeSlots map[serviceDay][]calendar.Span // only for days that are drawn by the hour
 }
 
 // reusableFindings returns a copy of c's findings, if they are still true for key. c may be nil.
 func (c *content) reusableFindings(key contentKey) findings {
 	if c != nil && c.key.bookings == key.bookings && c.key.plan == key.plan && c.key.minute == key.minute {
-		return findings{available: maps.Clone(c.available), hours: maps.Clone(c.hours)}
+		return findings{available: maps.Clone(c.available), hours: maps.Clone(c.hours), freeSlots: maps.Clone(c.freeSlots)}
 	}
-	return findings{available: map[serviceDay]availability{}, hours: map[serviceDay]calendar.Span{}}
+	return findings{
+		available: map[serviceDay]availability{},
+		hours:     map[serviceDay]calendar.Span{},
+		freeSlots: map[serviceDay][]calendar.Span{},
+	}
 }
 
 // findDay adds the hours of some services on a date to f and, unless the date is past, their availability.
@@ -108,6 +115,31 @@ func (f findings) bestAvailability(services []plan.Service, date calendar.Date) 
 		}
 	}
 	return best
+}
+
+// freeBoxes returns the hours of a date in which any of the services can be booked. findDay must
+// have been called for them.
+func (f findings) freeBoxes(s session.Session, services []plan.Service, date calendar.Date) (boxes []page.Box) {
+	searcher := sync.OnceValue(func() *booking.Searcher { return s.Bookings.NewSearcher(s.Office, booking.ByStaff, s.Now) })
+	var slots []calendar.Span
+	for i := range services {
+		day := serviceDay{services[i].ID, date}
+		if f.available[day].outlook == free && f.freeSlots[day] == nil {
+			f.freeSlots[day] = searcher().FreeHours(day.service, date)
+		}
+		slots = append(slots, f.freeSlots[day]...)
+	}
+
+	// Slots that touch or overlap become one box.
+	slices.SortFunc(slots, func(a, b calendar.Span) int { return int(a.From - b.From) })
+	for _, slot := range slots {
+		if last := len(boxes) - 1; last >= 0 && int(slot.From) <= boxes[last].To {
+			boxes[last].To = max(boxes[last].To, int(slot.To))
+		} else {
+			boxes = append(boxes, page.Box{Kind: page.Free, From: int(slot.From), To: int(slot.To), Text: phrase.T("diary.free")})
+		}
+	}
+	return boxes
 }
 
 func availabilityOf(s session.Session, searcher *booking.Searcher, id plan.ServiceID, date calendar.Date) availability {

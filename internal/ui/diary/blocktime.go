@@ -127,26 +127,30 @@ func (m *Model) fitBlockToScope(s session.Session) {
 }
 
 // newBlock opens the form for a new block on a day, or returns to the form that was put aside.
-func (m *Model) newBlock(s session.Session, day calendar.Date) {
+func (m *Model) newBlock(s session.Session, day calendar.Date) []Intent {
+	if s.CanSignIn {
+		return []Intent{session.SignIn{}}
+	}
 	if len(m.desksToBlock(s)) == 0 {
 		m.warn(whyNoDeskToBlock(s))
-		return
+		return nil
 	}
 	if !m.closeSidePanel() {
-		return
+		return nil
 	}
 
 	aside := m.asideBlock
 	m.asideBlock = blockForm{}
 	if _, isSaved := s.Office.Plan.Entry(aside.entry); aside.isOpen() && !isSaved {
 		m.block = aside
-		return
+		return nil
 	}
 
 	// The model has no randomness, so a unique ID is made from the time, the clerk and a counter.
 	id := booking.Digest(fmt.Sprint(int64(s.Now), s.Viewer.Desk.ID, s.Viewer.Person, m.newTag()))
 	m.block = blockForm{entry: plan.EntryID("block-" + id[:12]), day: calendartext.FormatDate(day)}
 	m.fitBlockToScope(s)
+	return nil
 }
 
 // openBlock shows a saved block in the side panel, and turns to its day.

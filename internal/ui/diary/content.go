@@ -64,6 +64,7 @@ type contentKey struct {
 	day                      calendar.Date
 	scope                    scope
 	search                   searchKey
+	card                     cardKey
 	noPINs, isCallListShown  bool
 	remarksOf                listing
 	remarks                  int // a revision
@@ -74,10 +75,22 @@ func (c *content) index(row string) int {
 	return slices.IndexFunc(c.rows, func(r page.Row) bool { return r.ID == row })
 }
 
-// content returns the cached content, or computes it if the cache is out of date. Only refresh
-// stores the result.
+// showsResults reports whether search results replace the week.
+func (c *content) showsResults() bool { return c.days == nil && !c.key.isCallListShown }
+
+// content returns what the diary shows.
 func (m *Model) content(s session.Session) *content {
+	if service, showsDay := m.cardService(s); showsDay {
+		return m.cardContent(s, service)
+	}
+	return m.contentFor(s, cardKey{})
+}
+
+// contentFor returns the cached content, or computes it if the cache is out of date. Only refresh
+// stores the result.
+func (m *Model) contentFor(s session.Session, card cardKey) *content {
 	key := contentKey{
+		card:     card,
 		bookings: s.Bookings.Revision,
 		names:    m.names.revision,
 		numbers:  m.numbers.revision,
@@ -108,7 +121,7 @@ func (m *Model) content(s session.Session) *content {
 		mayOpenCache: map[plan.ServiceID]bool{},
 		findings:     m.cache.reusableFindings(key),
 		canBook:      whyNoBooking(s).Empty(),
-		canBlock:     len(blockableDesks(s)) > 0,
+		canBlock:     s.CanSignIn || len(blockableDesks(s)) > 0,
 		hasNames:     finder.HasNames(s),
 	}
 	for _, option := range scopes(s) {
@@ -116,12 +129,11 @@ func (m *Model) content(s session.Session) *content {
 		c.scopes = append(c.scopes, page.Row{ID: "=" + string(option), Text: option.name(s), On: option == m.scope})
 	}
 
-	// fillWeek and listCalls replace this title with their own.
-	monday := mondayOf(c.query.day)
-	c.title = weekTitle(s, monday, monday.AddDays(daysPerWeek-1))
 	switch {
 	case s.AwaitsUpgrade() && !c.query.parsed.IsIdentifier():
 		c.empty = phrase.T("diary.awaits_upgrade")
+	case c.isCardDay():
+		m.fillCardDay(s, c)
 	case m.isCallListShown:
 		m.listCalls(s, c)
 		return c
@@ -171,7 +183,7 @@ func (c *content) mayOpen(s session.Session, b booking.Booking) bool {
 
 // surname returns a booking's surname if it has been decrypted. It also lists the contact in c, so that refresh asks for it.
 func (m *Model) surname(s session.Session, c *content, b booking.Booking) phrase.Text {
-	if !b.Contact.HasName || !c.mayOpen(s, b) {
+	if !b.Contact.HasName || !c.mayOpen(s, b) || c.hidesSurname(s, b) {
 		return phrase.Text{}
 	}
 
@@ -253,7 +265,8 @@ func sortForSelection(s session.Session, seats []booking.Seat) {
 	slices.SortStableFunc(seats, func(a, b booking.Seat) int { return rank(a) - rank(b) })
 }
 
-// row returns an appointment's row. Under a week the row names a colleague's desk, and among search results the date.
+// row returns an appointment's row. Under a week the row names a colleague's desk, under the table
+// of departments its department, and among search results the date.
 func (m *Model) row(s session.Session, c *content, seat booking.Seat) page.Row {
 	state, mustRing := c.state(s, seat)
 	r := page.Row{
@@ -274,11 +287,14 @@ func (m *Model) row(s session.Session, c *content, seat booking.Seat) page.Row {
 		}
 	}
 
-	// The details begin with the state and, unless it is the viewer's own, the desk. Without a week
-	// (c.days is nil) the rows may be of any day, so they begin with the date and the state
-	// instead.
+	// The details begin with the state and the department or desk. Without a week (c.days is nil)
+	// the rows may be of any day, so they begin with the date and the state instead.
 	details := []phrase.Text{state.Text}
-	if seat.Desk != s.Viewer.Desk.ID {
+	if c.departments != nil {
+		service, _ := s.Office.Plan.Service(seat.Service)
+		details = append(details, scope(service.Department).name(s))
+	}
+	if c.departments == nil && seat.Desk != s.Viewer.Desk.ID {
 		details = append(details, deskName(s, seat.Desk))
 	}
 	if c.days == nil {

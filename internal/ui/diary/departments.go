@@ -12,7 +12,7 @@ import (
 )
 
 // A week of several departments is a table by department and day. It may leave no room for single
-// appointments, so whatever selects one also switches to the day's list.
+// appointments, so moving the selection also switches to the day's list.
 
 // departmentRow is the prefix of the ID of a row of that table.
 const departmentRow = "department/"

@@ -31,22 +31,24 @@ type Intent = session.Intent
 //   - search results, if the text is an identifier such as a code, or a contact search has started;
 //   - otherwise the week, with the list of the chosen day.
 //
-// Independently, the side panel is closed, shows Card, or shows the block form. If both are open,
-// the card covers the form.
+// Independently, the side panel is closed, or shows Card, the block form or the erasure form. If a
+// card and the block form are both open, the card covers the form. A card may also cover the main
+// area with its own day; see cardday.go.
 type Model struct {
 	Card card.Model
 
 	// The side panel. Each card has a number, which tells its answers from the answers to earlier cards.
-	cardNo      int
-	aside       card.Model // a half-made booking, put aside while something else is open
-	asideNo     int
-	held        []heldCard   // see held.go
-	unseen      []booking.ID // booked from this window, but the clerk has yet to see their codes
-	block       blockForm
-	asideBlock  blockForm       // half filled in when the diary was hidden
-	heldBlocks  []heldBlock     // see held.go
-	turnedTo    booking.Booking // only ID and At: the saved appointment that the week has last turned to
-	lastCardDay cardDay         // see syncDayWithCard
+	cardNo     int
+	aside      card.Model // a half-made booking, put aside while something else is open
+	asideNo    int
+	held       []heldCard   // see held.go
+	unseen     []booking.ID // booked from this window, but the clerk has yet to see their codes
+	block      blockForm
+	asideBlock blockForm       // half filled in when the diary was hidden
+	heldBlocks []heldBlock     // see held.go
+	turnedTo   booking.Booking // only ID and At: the saved appointment that the week has last turned to
+	cardDay    cardDay
+	erasure    erasureForm
 
 	// The main area.
 	isShown         bool
@@ -57,6 +59,7 @@ type Model struct {
 	asList          bool   // the clerk has chosen the day's list instead of the week
 	tableScope      *scope // the scope to return to from a list that was opened in the table; else nil
 	isCallListShown bool   // the list of residents to telephone replaces the week
+	explainsErasure bool   // see [Model.ExplainErasure]
 	line            page.StatusLine
 
 	remarksOf listing      // the list whose remarks are shown; zero for none
@@ -120,6 +123,8 @@ func (m *Model) Hide() {
 
 	m.isShown = false
 	m.isCallListShown = false
+	m.explainsErasure = false
+	m.erasure = erasureForm{}
 	m.text = ""
 	m.line = page.StatusLine{}
 
@@ -164,7 +169,27 @@ func (m Model) FocusSeq() int { return m.focusSeq }
 // message only brings the diary up to date.
 func (m *Model) Update(s session.Session, msg any) []Intent {
 	intents := m.apply(s, msg)
+	for i, intent := range intents {
+		if request, isSignIn := intent.(session.SignIn); isSignIn && request.Then == nil {
+			intents[i] = session.SignIn{Then: msg}
+		}
+	}
 	return append(intents, m.refresh(s)...)
+}
+
+// Repeat applies the input of a [session.SignIn] once somebody has signed in. If that person is not
+// offered its control, the diary says that she lacks the right.
+func (m *Model) Repeat(s session.Session, msg any) []Intent {
+	if pressed, isPress := msg.(page.Pressed); isPress {
+		side, _ := m.SidePanel(s)
+		_, isInDiary := m.Page(s).Item(pressed.ID)
+		_, isInPanel := side.Item(pressed.ID)
+		if !isInDiary && !isInPanel {
+			m.line = page.Warn("diary.no_right")
+			return nil
+		}
+	}
+	return m.Update(s, msg)
 }
 
 // apply hands a message to the card or to the diary. For the diary's own input it builds the page, whose controls know
@@ -195,9 +220,12 @@ func (m *Model) apply(s session.Session, msg any) []Intent {
 	}
 
 	pb := m.newPage(s)
-	if m.block.isOpen() && strings.HasPrefix(id, blockPrefix) {
+	switch {
+	case m.block.isOpen() && strings.HasPrefix(id, blockPrefix):
 		pb.blockPage()
-	} else {
+	case m.erasure.isOpen && strings.HasPrefix(id, erasurePrefix):
+		pb.erasurePage()
+	default:
 		pb.diaryPage()
 	}
 	pb.Dispatch(msg)
@@ -267,13 +295,19 @@ func (m *Model) refresh(s session.Session) []Intent {
 	}
 
 	intents := m.refreshCard(s)
-	m.syncDayWithCard(s)
+	m.followCard(s)
 	m.refreshBlock(s)
+
+	c := m.content(s)
+	m.refreshErasure(s, c)
+	if c.isCardDay() { // the diary's own list will return, and keeps its selection and its contacts
+		m.cache = c
+		return slices.Concat(intents, m.requestContacts(s, c))
+	}
 
 	// The clerk asks for remarks for one list only, so they are forgotten when another list is
 	// shown. If the content has been computed anew, the decrypted contacts that it no longer shows
 	// are forgotten too.
-	c := m.content(s)
 	if !c.showsRemarks() {
 		m.hideRemarks()
 	}
@@ -284,11 +318,16 @@ func (m *Model) refresh(s session.Session) []Intent {
 	}
 	m.cache = c
 
-	isSelectedCallGone := m.isCallListShown && c.index(m.selected) < 0
+	m.ensureSelection(c)
+	return slices.Concat(intents, m.requestContacts(s, c))
+}
+
+// ensureSelection selects the default row if nothing is selected, or the selected call has left its list.
+func (m *Model) ensureSelection(c *content) {
+	isSelectedCallGone := c.key.isCallListShown && c.index(m.selected) < 0
 	if m.selected == "" || isSelectedCallGone {
 		m.selected = c.first
 	}
-	return slices.Concat(intents, m.requestContacts(s, c))
 }
 
 func (m *Model) newTag() string {
@@ -303,6 +342,8 @@ func (m *Model) warn(t phrase.Text) { m.line = page.StatusLine{Severity: page.Wa
 // commands do no harm when repeated.
 func (m *Model) send(s session.Session, c office.Command, done phrase.Text) []Intent {
 	switch r := s.Forbids(c); {
+	case r != nil && s.CanSignIn:
+		return []Intent{session.SignIn{}}
 	case r != nil:
 		m.warn(refusal.Text(r))
 	case !s.IsConnected:

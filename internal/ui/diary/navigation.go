@@ -109,6 +109,9 @@ func (m *Model) Enter(s session.Session) []Intent {
 		return m.Update(s, card.Enter)
 	case m.block.isOpen():
 		return m.enterBlock(s)
+	case m.erasure.isOpen:
+		m.line.Text = phrase.T("diary.erasure.press_button")
+		return nil
 	}
 	return m.openRow(s, m.selected)
 }
@@ -142,8 +145,11 @@ func (m *Model) Escape(s session.Session) bool {
 	switch {
 	case m.Card.IsOpen():
 		m.Card.Update(s, card.Escape)
+		m.ensureSelection(m.content(s)) // the diary's own list may have changed behind the card's day
 	case m.block.isOpen():
 		m.block = blockForm{}
+	case m.erasure.isOpen:
+		m.erasure = erasureForm{}
 	case m.isCallListShown:
 		m.showDay(s, m.Day(s))
 		m.selected = m.content(s).first

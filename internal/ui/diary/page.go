@@ -63,7 +63,7 @@ func (pb *pageBuilder) diaryPage() {
 	pb.page.Name = "diary"
 	pb.page.Title = c.title
 	pb.page.Focus = SearchID
-	if !pb.block.isOpen() { // an open form shows the message itself
+	if !pb.block.isOpen() && !pb.erasure.isOpen { // an open form shows the message itself
 		pb.page.Line = pb.line
 	}
 
@@ -72,7 +72,7 @@ func (pb *pageBuilder) diaryPage() {
 		pb.page.Title = phrase.T("diary.tab")
 		pb.Add(page.Block{Kind: page.Toolbar, ID: toolbarID, Text: pb.page.Title})
 		pb.addSearch(c)
-	case pb.isCallListShown:
+	case c.key.isCallListShown:
 		pb.page.Name = "diary-calls"
 		pb.page.Focus = GridID
 		pb.addCallsToolbar(c)
@@ -80,14 +80,16 @@ func (pb *pageBuilder) diaryPage() {
 		pb.addToolbar(c)
 		pb.addSearch(c)
 		pb.addCallsNote(c)
+		pb.addErasureNote()
 	}
 
 	pb.addHoldersNote()
 	pb.addPrinting()
 	pb.addGrid(c)
-	if pb.isCallListShown {
+	if c.key.isCallListShown {
 		pb.addTick(c)
 	}
+	pb.addEraseButton(c)
 }
 
 func (pb *pageBuilder) addToolbar(c *content) {
@@ -98,22 +100,26 @@ func (pb *pageBuilder) addToolbar(c *content) {
 
 	s := pb.s
 	day := c.query.day
-	add(EarlierID, "diary.week_before", page.PreviousGlyph, func() { pb.showDay(s, day.AddDays(-daysPerWeek)) })
-	add(LaterID, "diary.week_after", page.NextGlyph, func() { pb.showDay(s, day.AddDays(daysPerWeek)) })
+	earlier, later, step := "diary.week_before", "diary.week_after", daysPerWeek
+	if c.isCardDay() {
+		earlier, later, step = "diary.day_before", "diary.day_after", 1
+	}
+	add(EarlierID, earlier, page.PreviousGlyph, func() { pb.lookAt(s, day.AddDays(-step)) })
+	add(LaterID, later, page.NextGlyph, func() { pb.lookAt(s, day.AddDays(step)) })
 	add(PrinterID, "printing.printer", "", func() { pb.intents = pb.printJobs.OpenPrinterDialog() })
 	// A note leads to the list of residents to ring, but only until all are ticked off as told. This button then takes over,
 	// so that the clerk can still undo a wrong tick.
 	if len(c.calls) > 0 && len(pendingBookings(c.calls)) == 0 {
 		items = append(items, pb.callsButton(c.callsTitle()))
 	}
-	add(TodayID, "appointments.today", "", func() { pb.showDay(s, s.Today()) })
+	add(TodayID, "appointments.today", "", func() { pb.lookAt(s, s.Today()) })
 	printList := func() { pb.intents = pb.Print(s) }
 	isOfOneContact := c.ofOneContact() != nil
 	if !isOfOneContact {
 		add(PrintID, "diary.print", "", printList)
 	}
 	if c.canBlock {
-		add(BlockID, "diary.block", "", func() { pb.newBlock(s, day) })
+		add(BlockID, "diary.block", "", func() { pb.intents = pb.newBlock(s, day) })
 	}
 	if c.canBook {
 		add(NewID, "agenda.new", "", func() { pb.intents = pb.Book(s) })
@@ -123,7 +129,7 @@ func (pb *pageBuilder) addToolbar(c *content) {
 	}
 	pb.Add(page.Block{Kind: page.Toolbar, ID: toolbarID, Text: c.title, Items: items})
 
-	if len(c.scopes) > 0 {
+	if len(c.scopes) > 0 && !c.isCardDay() {
 		dropDown := page.Block{
 			Kind:       page.Select,
 			ID:         ScopeID,
@@ -171,13 +177,15 @@ func (pb *pageBuilder) addGrid(c *content) {
 		Text:    c.heading,
 		Rows:    slices.Clone(c.rows),
 		Empty:   c.empty,
-		On:      pb.asList || c.needsList(),
+		On:      pb.asList && !c.isCardDay() || c.needsList(),
 	})
-	if c.days != nil {
+	if c.days != nil && !c.isCardDay() {
 		grid.Items = append([]screen.Item{pb.listSwitch(c, grid.On)}, pb.remarkButtons(c)...)
 	}
 
-	if i := c.index(pb.selected); i >= 0 {
+	if visit := pb.Card.Visit(s); visit.IsUnsaved {
+		markUnsavedTime(s, c, grid, visit)
+	} else if i := c.index(pb.selected); i >= 0 {
 		grid.Rows[i].On = true
 		for n, d := range c.days {
 			if i := boxIndex(d, pb.selected); i >= 0 {
@@ -203,7 +211,7 @@ func (pb *pageBuilder) addGrid(c *content) {
 	pb.On(GridID, func(p page.PickedDay) {
 		if date, err := calendar.ParseDate(p.Date); err == nil {
 			pb.revealSelection(s)
-			pb.showDay(s, date)
+			pb.lookAt(s, date)
 		}
 		if department, isCell := c.departmentOfRow(p.Department); isCell {
 			pb.listDepartment(s, department)
@@ -230,22 +238,25 @@ func (pb *pageBuilder) listSwitch(c *content, isList bool) screen.Item {
 	})
 }
 
-// bookAt handles a click on free time in the week. It begins a new appointment at that time, or
-// passes the time to a card that is being moved. A click in the past only chooses the day.
+// bookAt handles a click on time without an appointment. It passes the time to a card whose time is
+// being chosen, or else begins a new appointment then. A click in the past only chooses the day.
 func (pb *pageBuilder) bookAt(p page.PickedTime) {
+	s := pb.s
 	date, err := calendar.ParseDate(p.Date)
 	if err != nil {
 		return
 	}
 
-	service := pb.firstFreeService(pb.s, p.Department, date)
-	pb.showDay(pb.s, date)
-	switch at, exists := pb.s.Bookings.Zone.Moment(date, calendar.TimeOfDay(p.Minute)); {
-	case !exists || at < pb.s.Now:
-	case pb.Card.IsMoving():
-		pb.intents = pb.updateCard(pb.s, card.Clicked{At: at})
+	switch at, exists := s.Bookings.Zone.Moment(date, calendar.TimeOfDay(p.Minute)); {
+	case !exists || at < s.Now:
+		pb.lookAt(s, date)
+	case pb.Card.ChoosesTime():
+		pb.intents = pb.updateCard(s, card.Clicked{At: at})
 	default:
-		pb.intents = pb.BookFrom(pb.s, card.Prefill{Service: service, Date: date, At: at, IsApproximate: true})
+		shown, _ := pb.content(s).key.scope.department(s) // zero if the diary shows several
+		start := card.Prefill{Service: pb.firstFreeService(s, p.Department, date), Department: shown.ID, Date: date, At: at, IsApproximate: true}
+		pb.showDay(s, date)
+		pb.intents = pb.BookFrom(s, start)
 	}
 }
 

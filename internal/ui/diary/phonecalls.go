@@ -173,6 +173,9 @@ func (c *content) state(s session.Session, seat booking.Seat) (session.Badge, bo
 
 // ShowCalls shows the call list, and asks for its telephone numbers to be decrypted.
 func (m *Model) ShowCalls(s session.Session) []Intent {
+	if s.CanSignIn {
+		return []Intent{session.SignIn{}}
+	}
 	if !m.isCallListShown {
 		m.showDay(s, m.Day(s)) // ends any search
 	}

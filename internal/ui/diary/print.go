@@ -77,7 +77,7 @@ func (m *Model) Print(s session.Session) []Intent {
 	if found := m.content(s).ofOneContact(); found != nil {
 		return m.beginList(s, listToPrint{found: found})
 	}
-	return m.beginList(s, listToPrint{day: m.Day(s), scope: m.scope})
+	return m.beginList(s, listToPrint{day: m.Day(s), scope: m.content(s).key.scope})
 }
 
 // beginList asks for a list's surnames anew, so that the history records the print. While the office

@@ -52,6 +52,10 @@ func (m *Model) find(s session.Session, q query) finder.Results {
 
 // searchContacts starts to search the encrypted contacts for the typed text.
 func (m *Model) searchContacts(s session.Session) []Intent {
+	if s.CanSignIn {
+		return []Intent{session.SignIn{Then: page.Picked{ID: GridID, Row: finder.ContactsRow}}}
+	}
+
 	m.selected = ""
 	intents := m.search.Start(s, m.content(s).query.parsed, m.newTag())
 	m.warnOfFailedSearch()
@@ -85,7 +89,7 @@ func (m *Model) onFound(s session.Session, a session.Answer) []Intent {
 
 	c := m.content(s)
 	isOnlyMatch := len(c.seats) == 1 && len(c.rows) == 1
-	if c.query.parsed.Phone != "" && isOnlyMatch && !m.HasSidePanel() {
+	if c.query.parsed.Phone != "" && isOnlyMatch && !m.HasSidePanel() && !m.explainsErasure {
 		return m.Open(s, c.seats[0].ID)
 	}
 	return nil
@@ -94,6 +98,7 @@ func (m *Model) onFound(s session.Session, a session.Answer) []Intent {
 // listFound lists the results for an identifier or a surname, in place of the week.
 func (m *Model) listFound(s session.Session, c *content) {
 	sought := c.query.parsed
+	c.title = phrase.T("diary.results")
 	c.heading = phrase.T("diary.found", "Name", cmp.Or(sought.Phone, sought.Text))
 	if sought.Code != "" {
 		c.heading = phrase.T("agenda.by_code")

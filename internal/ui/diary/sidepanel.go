@@ -1,6 +1,7 @@
 package diary
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,8 +17,8 @@ import (
 // was put aside when the clerk opened something else. Both may await answers, so each card has a
 // number, which is added to the tags of its requests.
 
-// HasSidePanel reports whether the card or the form that blocks time is open.
-func (m Model) HasSidePanel() bool { return m.Card.IsOpen() || m.block.isOpen() }
+// HasSidePanel reports whether the card or one of the diary's forms is open.
+func (m Model) HasSidePanel() bool { return m.Card.IsOpen() || m.block.isOpen() || m.erasure.isOpen }
 
 // SidePanel returns the page of the side panel, or false if that is closed.
 func (m Model) SidePanel(s session.Session) (page.Page, bool) {
@@ -27,6 +28,10 @@ func (m Model) SidePanel(s session.Session) (page.Page, bool) {
 	case m.block.isOpen():
 		pb := m.newPage(s)
 		pb.blockPage()
+		return pb.page, true
+	case m.erasure.isOpen:
+		pb := m.newPage(s)
+		pb.erasurePage()
 		return pb.page, true
 	}
 	return page.Page{}, false
@@ -87,7 +92,7 @@ func (m *Model) BookFrom(s session.Session, start card.Prefill) []Intent {
 		}
 	default:
 		shown, _ := m.scope.department(s) // zero if the diary shows several
-		start.Department = shown.ID
+		start.Department = cmp.Or(start.Department, shown.ID)
 		m.setCard(card.New(s, start))
 	}
 	return m.refresh(s)
@@ -130,7 +135,7 @@ func (m *Model) putAside() {
 	m.Card = card.Model{}
 }
 
-// closeSidePanel closes the card or the block form, and reports whether it could. If an existing
+// closeSidePanel closes the card or the form, and reports whether it could. If an existing
 // appointment's card has unsaved work, it stays open and the clerk is warned.
 func (m *Model) closeSidePanel() bool {
 	m.putAside()
@@ -140,16 +145,16 @@ func (m *Model) closeSidePanel() bool {
 	}
 	m.Card = card.Model{}
 	m.block = blockForm{}
+	m.erasure = erasureForm{}
 	return true
 }
 
 // turnTo selects an appointment, and turns to its day unless it is listed already.
 func (m *Model) turnTo(s session.Session, b booking.Booking) {
-	if m.content(s).index(string(b.ID)) < 0 {
+	if m.contentFor(s, cardKey{}).index(string(b.ID)) < 0 {
 		m.showDay(s, s.Bookings.Zone.Date(b.At))
 	}
 	m.selected = string(b.ID)
-	m.revealSelection(s)
 }
 
 // refreshCard brings the card up to date. After a booking or a move, the week turns to the appointment, but only once,

@@ -26,6 +26,9 @@ func (c *content) columns() []page.Column {
 		{Header: phrase.T("appointments.code")},
 		{Header: phrase.T("diary.desk"), Private: true, Extra: true},
 	}
+	if c.departments != nil {
+		all[len(all)-1].Header = phrase.T("diary.department")
+	}
 	if c.hasNames {
 		all = slices.Insert(all, nameColumn, page.Column{Header: phrase.T("bookingcard.name"), Private: true})
 		all = slices.Insert(all, remarkColumn, page.Column{Header: phrase.T("bookingcard.remark"), Private: true})

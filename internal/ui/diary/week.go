@@ -27,26 +27,52 @@ const needsGlyph = "hand"
 // shortWeekdays holds the catalogue keys of the columns' heads, from Monday on.
 var shortWeekdays = [...]string{"diary.mon", "diary.tue", "diary.wed", "diary.thu", "diary.fri", "diary.sat", "diary.sun"}
 
-func mondayOf(d calendar.Date) calendar.Date {
-	sinceMonday := (int(d.Weekday()-time.Monday) + daysPerWeek) % daysPerWeek
-	return d.AddDays(-sinceMonday)
+func daysSinceMonday(d calendar.Date) int {
+	return (int(d.Weekday()-time.Monday) + daysPerWeek) % daysPerWeek
 }
 
-// weekTitle formats a range of days, such as "23–27 November". It adds the year unless that is the
-// current one.
-func weekTitle(s session.Session, first, last calendar.Date) phrase.Text {
+func mondayOf(d calendar.Date) calendar.Date { return d.AddDays(-daysSinceMonday(d)) }
+
+// daysTitle formats a day or a range of days, such as "23–27 November". It adds the year unless that
+// is the current one.
+func daysTitle(s session.Session, first, last calendar.Date) phrase.Text {
 	name := func(d calendar.Date) string {
 		return i18n.DayOfMonth(s.Lang, time.Date(d.Year, d.Month, d.Day, 0, 0, 0, 0, time.UTC))
 	}
 
-	title := name(first) + " – " + name(last)
-	if first.Month == last.Month {
-		title = strconv.Itoa(first.Day) + "–" + name(last)
+	title := name(last)
+	switch {
+	case first.Month != last.Month:
+		title = name(first) + " – " + title
+	case first != last:
+		title = strconv.Itoa(first.Day) + "–" + title
 	}
 	if last.Year != s.Today().Year {
 		title += " " + strconv.Itoa(last.Year)
 	}
 	return phrase.Literal(title)
+}
+
+// seatsOn returns a day's appointments in the diary's scope.
+func (m *Model) seatsOn(s session.Session, date calendar.Date) []booking.Seat {
+	seats := s.Bookings.SeatsAt(&s.Office.Plan, date, s.Now)
+	return slices.DeleteFunc(seats, func(seat booking.Seat) bool { return !m.scope.has(s, seat.Booking) })
+}
+
+// newDay returns the empty column of a date.
+func newDay(s session.Session, date calendar.Date) page.DiaryDay {
+	day := page.DiaryDay{
+		Date:     date.String(),
+		Name:     phrase.T(shortWeekdays[daysSinceMonday(date)], "Number", strconv.Itoa(date.Day)),
+		FullName: phrase.Literal(s.DayName(date)),
+	}
+	switch date.Compare(s.Today()) {
+	case -1:
+		day.Past = minutesPerDay
+	case 0:
+		day.Past = int(s.Bookings.Zone.TimeOfDay(s.Now))
+	}
+	return day
 }
 
 // fillWeek fills c with the week's columns and with the chosen day's list.
@@ -55,26 +81,15 @@ func (m *Model) fillWeek(s session.Session, c *content) {
 	services := m.scope.services(s)
 	week := make([][]booking.Seat, daysPerWeek)
 	for i := range week {
-		seats := s.Bookings.SeatsAt(&s.Office.Plan, monday.AddDays(i), s.Now)
-		week[i] = slices.DeleteFunc(seats, func(seat booking.Seat) bool { return !m.scope.has(s, seat.Booking) })
+		week[i] = m.seatsOn(s, monday.AddDays(i))
 	}
 	c.departments = tableDepartments(s, m.scope, week)
 	byDepartment := groupByDepartment(services)
 
 	for i, seats := range week {
 		date := monday.AddDays(i)
-		day := page.DiaryDay{
-			Date:     date.String(),
-			Name:     phrase.T(shortWeekdays[i], "Number", strconv.Itoa(date.Day)),
-			FullName: phrase.Literal(s.DayName(date)),
-			On:       date == c.query.day,
-		}
-		switch date.Compare(s.Today()) {
-		case -1:
-			day.Past = minutesPerDay
-		case 0:
-			day.Past = int(s.Bookings.Zone.TimeOfDay(s.Now))
-		}
+		day := newDay(s, date)
+		day.On = date == c.query.day
 
 		blocks := blockedBoxes(s, date, services)
 		c.findDay(s, services, date)
@@ -91,19 +106,28 @@ func (m *Model) fillWeek(s session.Session, c *content) {
 			day.Departments = c.departmentCells(s, byDepartment, date, seats)
 			day.Boxes = nil
 		} else {
-			day.Boxes = append(day.Boxes, blocks...)
-			for _, seat := range seats {
-				day.Boxes = append(day.Boxes, m.box(s, c, seat))
-			}
-			slices.SortStableFunc(day.Boxes, func(a, b page.Box) int { return a.From - b.From })
+			m.addBoxes(s, c, &day, slices.Concat(blocks, c.freeBoxes(s, services, date)), seats)
 		}
 
 		c.days = append(c.days, day)
-		c.title = weekTitle(s, monday, date) // the title ends with the last day that gets a column
+		c.title = daysTitle(s, monday, date) // the title ends with the last day that gets a column
 		if day.On {
 			m.listDay(s, c, seats, blocks)
 		}
 	}
+}
+
+// addBoxes adds some blocked or free hours and the appointments to a day.
+func (m *Model) addBoxes(s session.Session, c *content, day *page.DiaryDay, hours []page.Box, seats []booking.Seat) {
+	day.Boxes = append(day.Boxes, hours...)
+	for _, seat := range seats {
+		day.Boxes = append(day.Boxes, m.box(s, c, seat))
+	}
+	sortBoxes(day.Boxes)
+}
+
+func sortBoxes(boxes []page.Box) {
+	slices.SortStableFunc(boxes, func(a, b page.Box) int { return a.From - b.From })
 }
 
 // box returns the rectangle that stands for an appointment in the week.
@@ -123,9 +147,11 @@ func (m *Model) box(s session.Session, c *content, seat booking.Seat) page.Box {
 	switch {
 	case mustRing:
 		b.Kind = page.NeedsPhoneCall
-	case seat.Phase == booking.Arrived:
+	case s.IsHere(seat.Booking):
 		b.Kind = page.Arrived
-	case seat.Withdrawn || s.IsDisplaced(seat) || s.IsNoShow(seat.Booking):
+	case seat.Phase == booking.Arrived && !s.HasLeftUnserved(seat.Booking):
+		b.Kind = page.Served
+	case seat.Phase == booking.Arrived || seat.Withdrawn || s.IsDisplaced(seat) || s.IsNoShow(seat.Booking):
 		b.Kind = page.Missed
 	}
 	if !isExpected(state) {
@@ -144,7 +170,7 @@ func (m *Model) box(s session.Session, c *content, seat booking.Seat) page.Box {
 	return b
 }
 
-// addClosedHours shades the time in which none of the services is open, and sets the day's first and last open minute.
+// addClosedHours marks the time in which none of the services is open, and sets the day's first and last open minute.
 func (c *content) addClosedHours(day *page.DiaryDay, date calendar.Date, services []plan.Service, blocks []page.Box) {
 	// A flag for each minute, because the hours of many services together may have more breaks than a calendar.Span holds.
 	var isOpen [minutesPerDay]bool
@@ -160,12 +186,12 @@ func (c *content) addClosedHours(day *page.DiaryDay, date calendar.Date, service
 		}
 	}
 
-	// Blocked hours are drawn as boxes of their own. They count as open here, so that they are not shaded twice.
+	// Blocked hours are drawn as boxes of their own. They count as open here, so that they are not marked twice.
 	for _, b := range blocks {
 		open(b.From, b.To)
 	}
 	// Each run of closed minutes becomes a box, and the open runs give the day its hours. With services at 8–12 and
-	// 13–16, the day lasts from 8 to 16, and 0–8, 12–13 and 16–24 are shaded.
+	// 13–16, the day lasts from 8 to 16, and 0–8, 12–13 and 16–24 are closed.
 	for from, to := 0, 0; from < len(isOpen); from = to {
 		for to < len(isOpen) && isOpen[to] == isOpen[from] {
 			to++

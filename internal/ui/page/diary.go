@@ -57,7 +57,8 @@ type DiaryCell struct {
 	DaySummary
 }
 
-// Box is a rectangle in a DiaryDay: an appointment, or hours that are closed or blocked.
+// Box is a rectangle in a DiaryDay: an appointment, or hours that are free, closed or blocked. Hours
+// without a box cannot be booked.
 type Box struct {
 	ID       string // without one, a click picks the time under it
 	Kind     BoxKind
@@ -75,10 +76,12 @@ type BoxKind int
 const (
 	Booked         BoxKind = iota
 	NeedsPhoneCall         // staff have to telephone its holder
-	Arrived
+	Arrived                // its holder is in the building
+	Served
 	Missed
 	Closed  // lies behind the appointments, and is cut to the hours in sight
 	Blocked // likewise
+	Free    // likewise; the hours can be booked
 )
 
 // IsAppointment reports whether somebody is booked in b.

@@ -37,6 +37,7 @@ func Diary() []page.Block {
 			box(page.Booked, 840, 10, "Lis", ""),
 		},
 		{
+			{Kind: page.Free, From: 480, To: 600, Text: literal("free")},
 			box(page.Blocked, 600, 120, "Site visit", ""),
 			box(page.NeedsPhoneCall, 780, 45, "Król", "Moved: ring them"),
 		},

@@ -1,7 +1,6 @@
 package appointments
 
 import (
-	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/diary"
@@ -107,12 +106,8 @@ func (pb *pageBuilder) onMoveKey(s session.Session) {
 
 // beginMove offers times from the appointment's own day. Whoever has booked for next week can seldom come today.
 func (pb *pageBuilder) beginMove(s session.Session) {
-	pb.pressOnCard(s, card.Move)
+	pb.pressOnCard(s, card.MoveNearby)
 	pb.moveInputNo = pb.inputs
-	if _, ok := pb.diary.Card.Allows(s, card.Move); ok {
-		b, _ := s.Bookings.Booking(pb.diary.Card.Booking())
-		pb.addIntents(pb.diary.Update(s, page.Typed{ID: card.WhenID, Text: calendartext.FormatDate(s.Bookings.Zone.Date(b.At))}))
-	}
 }
 
 // pressOnCard presses a key on the open card. If no card is open, it first opens the card of the

@@ -27,6 +27,7 @@ const (
 	inDiary         = "diary"
 	ToCallItem      = "to_ring"     // the diary's list of people to call
 	StrandedItem    = "stranded"    // the first appointment of [Model.Stranded]
+	ErasureItem     = "erasure"     // the diary, which says how to erase a resident's data
 	FailedPrintItem = "unprinted"   // the diary, which reports a print that has failed
 	InterpreterItem = "interpreter" // the appointments for which a sign-language interpreter is still to be arranged
 	FloodItem       = "flooded"     // the bookings that may be a robot's
@@ -153,6 +154,10 @@ func (m *Model) open(item string, w section.Env) []Intent {
 		*m = m.withList(item)
 	case item == FailedPrintItem:
 		*m = m.withList(inDiary)
+	case item == ErasureItem:
+		*m = m.withList(inDiary)
+		m.findCount++
+		return m.diary.ExplainErasure(m.session(w))
 	case item == ToCallItem:
 		*m = m.withList(inDiary)
 		return m.diary.ShowCalls(m.session(w))

@@ -28,11 +28,15 @@ func (m Model) Badge(w section.Env) int {
 }
 
 // Hits returns what the search can find here.
-func Hits() []section.Hit {
+func Hits(lang string) []section.Hit {
 	hit := func(item, name string) section.Hit {
 		return section.Hit{Open: section.Open{NavItem: section.Appointments, Item: item}, Name: phrase.T(name)}
 	}
+	erasure := hit(ErasureItem, "diary.erasure.title")
+	erasure.Keywords = i18n.Localize(lang, phrase.T("synonyms.erasure"))
+
 	return []section.Hit{
+		erasure,
 		hit(ToCallItem, "diary.to_ring"),
 		hit(ToCallItem, "appointments.unreached"),
 		hit(InterpreterItem, "appointments.interpreter"),

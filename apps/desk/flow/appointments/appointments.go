@@ -68,6 +68,7 @@ func (m *Model) session(w part.Env) session.Session {
 		Now:         w.Now,
 		Lang:        w.Lang,
 		IsConnected: w.Contact.Current,
+		CanSignIn:   w.LacksPIN(),
 		NewToken:    w.NewToken,
 	}
 }

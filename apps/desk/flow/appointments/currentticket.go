@@ -9,7 +9,7 @@ import (
 )
 
 // bookingInHand returns the appointment of the ticket in hand, if it has a surname or a remark that the clerk can open.
-// If she has yet to sign in, its card offers that.
+// If she has yet to sign in, opening it asks for her PIN.
 func (m *Model) bookingInHand(w part.Env) (booking.Booking, bool) {
 	if !w.IsAtWork() {
 		return booking.Booking{}, false
@@ -48,6 +48,10 @@ func (m *Model) detailsButton(w part.Env) screen.Item {
 
 // openInHand opens the card of the appointment to which the ticket in hand belongs.
 func (m *Model) openInHand(w part.Env) []part.Intent {
+	if w.LacksPIN() {
+		return w.AskForPIN(part.Request{Action: action.OpenBooking})
+	}
+
 	b, _ := m.bookingInHand(w)
 	return m.OpenVisit(w, b.ID, part.FocusCard)
 }

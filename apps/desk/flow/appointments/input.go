@@ -59,7 +59,7 @@ func (m *Model) keyRule(a action.Action) part.Rule {
 		Do: func(w part.Env) []part.Intent {
 			w.Status = part.Status{}
 			if turnsDay {
-				return intentsOf(m.diary.StepDay(m.session(w), dayDirections[a]))
+				return intentsOf(w, m.diary.StepDay(m.session(w), dayDirections[a]))
 			}
 			return m.update(w, key)
 		},
@@ -94,7 +94,7 @@ func (m *Model) accept(w part.Env) []part.Intent {
 	}
 
 	before := m.cardPage(w)
-	intents := intentsOf(m.diary.Enter(m.session(w)))
+	intents := intentsOf(w, m.diary.Enter(m.session(w)))
 	if after := m.cardPage(w); after.IsOpen() && after.Name == before.Name && after.Line.Text.Empty() {
 		// The same card is still open and shows no error, so Enter has only gone to the next field.
 		// Package flow allows a quick second Enter if Dialog.Focus has changed. Only the change
@@ -122,7 +122,7 @@ func (m *Model) search(w part.Env, text string) []part.Intent {
 	m.focus = diary.SearchID
 	m.isOnlyCard = false
 	w.FocusSeq++
-	return intentsOf(m.diary.Search(m.session(w), text))
+	return intentsOf(w, m.diary.Search(m.session(w), text))
 }
 
 // GoBack handles Esc within the diary, and reports whether there was a step to take back.

@@ -50,10 +50,6 @@ func (m *Model) InterpreterNotice(w part.Env, onBar bool) []viewmodel.Notice {
 		Button:   w.Button(action.Interpreter),
 		Text:     phrase.T("desk.interpreter", "When", m.session(w).FormatDateTime(b.At)),
 	}
-	if w.LacksPIN() { // recording that the interpreter is arranged changes the appointment
-		notice.SecondButton = w.Button(action.Lock)
-		notice.Detail = w.Auth.WhoGivesPINs()
-	}
 	return []viewmodel.Notice{notice}
 }
 

@@ -18,7 +18,7 @@ func (m *Model) OpenVisit(w part.Env, id booking.ID, focus part.CardFocus) []par
 	w.OpenDialog(dialog.Diary, "")
 	m.isShown = true
 	m.isOnlyCard = true
-	intents := intentsOf(m.diary.Open(m.session(w), id))
+	intents := intentsOf(w, m.diary.Open(m.session(w), id))
 	m.publish(w)
 
 	_, busy := w.CurrentTicket() // one Enter too many must not end a visit

@@ -4,7 +4,6 @@ import (
 	"okienko/apps/desk/flow/dialog"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/station"
-	"okienko/office/people"
 )
 
 // This file hides unfinished cards without losing them, and gives them back.
@@ -57,7 +56,7 @@ func (m *Model) returnHeldCard(w part.Env) []part.Intent {
 
 	w.OpenDialog(dialog.Diary, "")
 	m.isShown = true
-	return intentsOf(m.diary.Resume(m.session(w)))
+	return intentsOf(w, m.diary.Resume(m.session(w)))
 }
 
 // HideIdleBooking is called while nobody is signed in and the window has had no input for the lock
@@ -71,11 +70,7 @@ func (m *Model) HideIdleBooking(w part.Env) {
 		return
 	}
 
-	desk, _ := w.Office.Desk(w.Seat.Desk)
-	clerk, _ := people.PersonAt(&w.Office.Plan, desk)
-	owner := w.Auth.PINOf(clerk.ID).Person // empty if she is not listed, or has no PIN
-
-	if owner != "" {
+	if owner := w.ClerkWithPIN(); owner != "" {
 		m.diary.Hold(owner, false /* sparesNew */)
 		w.Status = part.InfoStatus("deskpin.work_held")
 	} else {

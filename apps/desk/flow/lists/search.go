@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/card"
 	"okienko/apps/desk/flow/dialog"
 	"okienko/apps/desk/flow/part"
@@ -173,11 +172,7 @@ func (m *Model) showContactsFound(w part.Env) []part.Intent {
 // the clerk sign in.
 func (m *Model) searchContacts(w part.Env) (intents []part.Intent) {
 	if w.LacksPIN() {
-		if why, ok := w.Allows(action.Lock); !ok {
-			w.ExplainDisabled(why)
-			return nil
-		}
-		return w.Perform(action.Lock)
+		return w.AskForPIN(part.Request{Choice: finder.ContactsRow})
 	}
 
 	for _, i := range m.search.contacts.Start(w.Session(), m.listing(w).query, m.newTag()) {

@@ -238,7 +238,7 @@ func (l lister) addContactSearch(f finder.Results) {
 	if !f.ContactSearchLabel.Empty() {
 		row := viewmodel.Choice{ID: finder.ContactsRow, Glyph: "search", Text: f.ContactSearchLabel, Sentence: l.search.contacts.Failure()}
 		if l.w.LacksPIN() {
-			row.Sentence = l.w.JoinTexts(phrase.T("deskpin.for_search"), l.w.Auth.WhoGivesPINs())
+			row.Sentence = l.w.JoinTexts(phrase.T("deskpin.for_search"), l.w.WhoGivesPINs())
 		}
 		l.add(result{isContactSearch: true}, row)
 	}

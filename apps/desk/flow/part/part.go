@@ -40,6 +40,8 @@ type Host interface {
 	CheckActionRight(action.Action) *queue.Refusal
 	// Perform carries out an action that is allowed.
 	Perform(action.Action) []Intent
+	// AskForPIN begins a sign-in at an open queue, and carries out the request after it.
+	AskForPIN(Request) []Intent
 
 	// Choices returns the options of the open dialog.
 	Choices() []viewmodel.Choice

@@ -33,7 +33,7 @@ type SentTicket struct {
 }
 
 // AsksToSignIn reports whether the status says that an action needs a sign-in.
-func (s Status) AsksToSignIn() bool { return s.Text.Key == "refusal."+string(office.NotSignedIn) }
+func (s Status) AsksToSignIn() bool { return IsAboutSignIn(s.Text) }
 
 // statusLifetime is how long a confirmation stays in the status line before the hint returns.
 const statusLifetime = 6 * time.Second
@@ -83,11 +83,14 @@ const (
 // has nobody else to call.
 const OnlyInterrupted = "pause.only_interrupted"
 
+// signInInBrief is the catalogue key that says on a button that nobody is signed in.
+const signInInBrief = "desk.reason_sign_in"
+
 // BriefRefusal returns a refusal's reason, short enough for a button.
 func BriefRefusal(r *queue.Refusal) phrase.Text {
 	switch r.Code {
 	case office.NotSignedIn:
-		return phrase.T("desk.reason_sign_in")
+		return phrase.T(signInInBrief)
 	case office.NotYourDesk:
 		return phrase.T("desk.reason_other_desk")
 	}

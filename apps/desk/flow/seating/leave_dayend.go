@@ -134,10 +134,6 @@ func withdrawLine(w part.Env) viewmodel.StatusLine {
 		items = append(items, reveal)
 	}
 
-	line := viewmodel.StatusLine{Severity: viewmodel.Warning, Text: phrase.T(textKey), Items: items}
-	if w.LacksPIN() { // calling appointments off and reading their contacts both need a sign-in
-		line = w.WithSignInOffer(line)
-	}
-	line.Items = append(line.Items, w.BackButton("desk.do.back"))
-	return line
+	items = append(items, w.BackButton("desk.do.back"))
+	return viewmodel.StatusLine{Severity: viewmodel.Warning, Text: phrase.T(textKey), Items: items}
 }

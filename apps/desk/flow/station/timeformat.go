@@ -12,9 +12,9 @@ func (s *Station) FormatTime(at queue.Moment) string {
 	return phrase.Clock(at.Time().In(s.Zone))
 }
 
-// FormatElapsed formats an elapsed time: "0:35".
+// FormatElapsed formats an elapsed time in a way that cannot be taken for a time of day: "10 min".
 func (s *Station) FormatElapsed(since queue.Moment) string {
-	return phrase.Stopwatch(max(0, s.Now.Since(since)))
+	return i18n.Localize(s.Lang, phrase.Plural("common.brief.minutes", s.MinutesSince(since)))
 }
 
 // MinutesAgo formats an elapsed time in words: "4 minutes ago".

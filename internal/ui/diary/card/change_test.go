@@ -47,14 +47,20 @@ func TestTheCardSaysWhetherAMessageGoesOut(t *testing.T) {
 		h := newHost(t)
 		h.must(booking.SetMailServer{Server: booking.MailServer{Address: "mail.example:587", From: "urzad@example.pl"}})
 		h.openBooked(c)
-		h.do(click(card.MoveID), "friday 14", enter)
-		h.wantTime("24.11 10:00")
-		h.do(byOffice)
+		h.do(click(card.MoveID), "friday 14", byOffice)
 		h.shows(says)
 		h.do(enter)
 		h.wantTime("27.11 14:00")
 		want(h, "asked to ring", strings.Contains(h.text(), "Ring"), c == nowak)
 	}
+}
+
+func TestAMoveIsTheResidentsWishUnlessTheClerkSaysOtherwise(t *testing.T) {
+	h := newHost(t)
+	h.openBooked(nowak)
+	h.do(click(card.MoveID), "friday 14", enter)
+	h.wantTime("27.11 14:00")
+	want(h, "by the office", h.saved().ByOffice, false)
 }
 
 func TestKeysMoveAndCancelAsTheResidentsWish(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"okienko/internal/ui/diaryprint"
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
+	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
 )
@@ -33,6 +34,9 @@ func (v *view) addConfirmation(b booking.Booking) {
 		// clerk is talking to her now, and can tick that call off.
 		if old, exists := v.s.Bookings.Booking(v.replaces); exists && v.isToRing(old) {
 			v.addCalledCheckbox(old)
+		}
+		if place := v.s.Kiosk(); place != "" {
+			v.SmallPrint(phrase.T("bookingcard.prints_at", "Kiosk", v.kioskName(place)))
 		}
 		v.addIfAllowed(PrintID, "bookingcard.print", Print, v.printSlip)
 	}
@@ -87,6 +91,12 @@ func (e *editor) where(b booking.Booking) phrase.Text {
 		return e.s.Join(phrase.Literal(building.Name.In(e.s.Lang)), directions[0])
 	}
 	return e.s.Join(directions...)
+}
+
+// kioskName returns the name of the kiosk that [booking.PrintSlip] names as its place.
+func (e *editor) kioskName(place string) string {
+	kiosk, _ := e.s.Office.Plan.Kiosk(plan.KioskID(place))
+	return kiosk.Name.In(e.s.Lang)
 }
 
 // printSlip prints at a kiosk of the clerk's building, or else on her computer's printer.

@@ -11,6 +11,7 @@
 // # Files
 //
 //   - card.go has the state and Update, keys.go handles keys, and page.go builds the page.
+//     visit.go tells the diary what is being booked.
 //   - fields.go holds the values that the clerk edits. service_search.go, time_*.go, contact*.go
 //     and details.go each handle a group of fields.
 //   - move_*.go moves an appointment, and asks why it is moved or cancelled. cancel_message.go says

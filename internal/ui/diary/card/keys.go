@@ -18,8 +18,8 @@ import (
 // Key is the meaning of a keystroke. The host decides which keystrokes send it.
 type Key int
 
-// The keys. The keys Move and Cancel assume that the resident wants the change. The buttons of those names leave
-// that question open.
+// The keys. The keys Move and Cancel assume that the resident wants the change. The button that cancels
+// leaves that question open.
 const (
 	Enter Key = iota
 	Escape
@@ -32,6 +32,7 @@ const (
 	Language  // chooses the next language
 	Needs     // jumps to the field for support, or back
 	Move
+	MoveNearby // like Move, with times from the appointment's own day on
 	Cancel
 	ShowContact
 	Print
@@ -71,7 +72,7 @@ func (e *editor) allows(k Key) (why phrase.Text, ok bool) {
 	return e.allowsOnSaved(k)
 }
 
-// allowsOnSaved is allows for the keys that need a saved appointment: Move, Cancel, ShowContact and Print.
+// allowsOnSaved is allows for the keys that need a saved appointment: Move and those after it.
 func (e *editor) allowsOnSaved(k Key) (why phrase.Text, ok bool) {
 	b := e.booking()
 	isConfirming := e.stage == cancelling || e.stage == erasing
@@ -82,8 +83,10 @@ func (e *editor) allowsOnSaved(k Key) (why phrase.Text, ok bool) {
 	case e.stage == readingOut && k != Print:
 		return why, false
 	case e.stage == readingOut && e.s.IsConnected && e.mayPrintNewSlip(b):
-	case e.s.MustSignInFor(b):
+	case e.s.MustSignInFor(b) && k == ShowContact:
 		why = signInFirst
+	case e.s.MustSignInFor(b): // a sign-in is asked for only if nothing else is in the way
+		why = e.whyReadOnly()
 	case !e.s.MayChange(b):
 		why = phrase.T("agenda.forbidden")
 	case !e.s.IsConnected:
@@ -192,6 +195,9 @@ func (e *editor) onKey(k Key) {
 	case Needs:
 		e.toggleNeedsFocus()
 	case Move:
+		e.beginMove(resident)
+	case MoveNearby:
+		e.when.from = e.dateOf(e.base.at)
 		e.beginMove(resident)
 	case Cancel:
 		e.beginCancel(resident)

@@ -11,18 +11,23 @@ import (
 const maxSnap = 20 * time.Minute
 
 // Clicked is the message for a click on free time in the diary. It has an effect only while
-// [Model.IsMoving].
+// [Model.ChoosesTime].
 type Clicked struct{ At queue.Moment }
 
-// IsMoving reports whether the clerk is choosing another time for an appointment.
-func (m Model) IsMoving() bool {
+// ChoosesTime reports whether the clerk is moving an appointment, or booking one whose service she
+// has chosen.
+func (m Model) ChoosesTime() bool {
+	if m.isNew {
+		return m.stage == editing && m.form.service != "" && !m.IsBusy()
+	}
+
 	// She is in the field for the time, has said who wants the move, or has picked a new time.
 	hasBegunMove := m.focus.id == WhenID || m.change.who != nobody || m.form.at != m.base.at
 	return m.isEditingSaved() && hasBegunMove
 }
 
 func (e *editor) onClicked(at queue.Moment) {
-	if !e.IsMoving() {
+	if !e.ChoosesTime() {
 		return
 	}
 	if !e.passes(e.whyReadOnly()) { // shows why the appointment cannot be changed

@@ -53,7 +53,7 @@ func (e *editor) beginMove(who requester) {
 }
 
 // beginMoveFromOwnDay lists times from the appointment's own day on, since whoever has booked for
-// next week can seldom come today. It does not say who wants the move.
+// next week can seldom come today. It leaves who wants the move to presetRequester.
 func (e *editor) beginMoveFromOwnDay() {
 	e.when.from = e.dateOf(e.base.at)
 	e.beginMove(nobody)

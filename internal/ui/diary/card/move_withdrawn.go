@@ -33,12 +33,16 @@ func (e *editor) movesOnEnter() bool {
 	return e.IsUntouched() && mayMove && e.isCalledOff()
 }
 
-// presetRequester chooses the office as the requester of a called-off appointment's move, if the
-// clerk has not chosen. Such a move keeps the resident on the call list until she knows the new
-// time.
+// presetRequester answers who wants a move, if the clerk has not. That is usually the resident. For a
+// called-off appointment it is the office, which keeps the resident on the call list until she knows
+// the new time.
 func (e *editor) presetRequester() {
-	isUnanswered := e.stage == editing && e.change.who == nobody && e.asksWho()
-	if isUnanswered && e.isCalledOff() {
+	if e.stage != editing || e.change.who != nobody || !e.asksWho() {
+		return
+	}
+
+	e.change.who = resident
+	if e.isCalledOff() {
 		e.change.who = theOffice
 	}
 }

@@ -195,10 +195,13 @@ func (v *view) addButtons() {
 	v.PrimaryButton(v.keyButton(AcceptID, label, Enter), page.ForwardKey)
 }
 
-// addIfAllowed adds a button if its key would work.
+// addIfAllowed adds a button if its key would work, or would after a sign-in.
 func (v *view) addIfAllowed(id, label string, k Key, do func()) {
-	if _, ok := v.allows(k); ok {
+	switch why, ok := v.allows(k); {
+	case ok:
 		v.FooterButton(v.Button(id, phrase.T(label), do), "")
+	case why.Key == signInFirst.Key && v.s.CanSignIn:
+		v.FooterButton(v.Button(id, phrase.T(label), func() { v.intents = append(v.intents, session.SignIn{}) }), "")
 	}
 }
 

@@ -336,11 +336,11 @@ func (e *editor) finish(t attempt) {
 	e.sent.awaited = ""
 	e.line = page.StatusLine{}
 
-	switch t.command.(type) {
+	switch c := t.command.(type) {
 	case booking.MarkRung:
 		return
 	case booking.PrintSlip:
-		e.line.Text = phrase.T("paper.sent_to_kiosk")
+		e.line.Text = phrase.T("paper.collect_at", "Kiosk", e.kioskName(c.Place))
 		return
 	case booking.Cancel:
 		e.resetToIdle()

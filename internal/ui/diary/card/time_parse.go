@@ -14,6 +14,7 @@ import (
 // day and the hour are optional.
 type timeQuery struct {
 	days          []calendar.Date // the days that suit it, in order; none if it was not understood
+	date          calendar.Date   // the one day that it names; zero for a weekday, a month or "from Friday"
 	hour          calendar.TimeOfDay
 	hasDay        bool
 	hasHour       bool
@@ -28,7 +29,7 @@ func parseTimeQuery(s session.Session, text string, from calendar.Date) timeQuer
 
 	// Try the whole text as a day first. If that fails, its last word may be an hour.
 	if days := parseDays(s, text, from); len(days) > 0 {
-		return timeQuery{days: days, hasDay: text != ""}
+		return timeQuery{days: days, date: namedDate(s, text, days), hasDay: text != ""}
 	}
 
 	day, hour, found := session.CutHour(text)
@@ -36,8 +37,10 @@ func parseTimeQuery(s session.Session, text string, from calendar.Date) timeQuer
 		return timeQuery{}
 	}
 	hasMinutes := len(words[len(words)-1]) > len("14") // an hour alone has at most two characters
+	days := parseDays(s, day, from)
 	return timeQuery{
-		days:          parseDays(s, day, from),
+		days:          days,
+		date:          namedDate(s, day, days),
 		hour:          hour,
 		hasDay:        day != "",
 		hasHour:       true,
@@ -45,9 +48,25 @@ func parseTimeQuery(s session.Session, text string, from calendar.Date) timeQuer
 	}
 }
 
+// namedDate returns the one day that a text names, such as "22.10" or "tomorrow", given the days that
+// suit the text. It returns zero for a weekday, a month, or the day on which a search begins.
+func namedDate(s session.Session, text string, days []calendar.Date) calendar.Date {
+	isWeekday := len(days) > 1 && days[1] != days[0].AddDays(1)
+	if text == "" || len(days) == 0 || isWeekday {
+		return calendar.Date{}
+	}
+
+	_, isDay := calendartext.ParseDay(text, s.Today(), s.Today())
+	isHalfTyped := len(halfTypedDays(s, text)) == 1 // such as "tomo"
+	if !isDay && !isHalfTyped {
+		return calendar.Date{}
+	}
+	return days[0]
+}
+
 // parseDays returns the days that suit a text, in order, or nil if the text is not understood. A
 // weekday such as "środa" (Wednesday) gives every Wednesday that can be booked. A date gives that
-// day and all later ones, so that the search can go on if the day is full. An empty text gives the
+// day and all later ones, so that they can be suggested if the day is full. An empty text gives the
 // days from the date from on.
 func parseDays(s session.Session, text string, from calendar.Date) []calendar.Date {
 	if text == "" {

@@ -1,12 +1,12 @@
 package card
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
-	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
 	"okienko/office/calendar"
@@ -28,6 +28,7 @@ type timeSearch struct {
 	text    string
 	isTyped bool
 	from    calendar.Date // where a text without a day begins to look
+	date    calendar.Date // the typed date, which only the clerk may leave; zero if she has typed none
 
 	typedAt       queue.Moment    // the typed day and hour, free or not; zero if no hour was typed
 	clicked       queue.Moment    // where the clerk clicked in the week to begin this card; zero if she did not
@@ -79,22 +80,6 @@ func (e *editor) fittingOn(d calendar.Date) []queue.Moment {
 		warning, refused := e.check(r)
 		return warning != "" || refused != nil
 	})
-}
-
-// ChosenDay returns the day in the field for the time. It is zero if there is none, or the field cannot be changed.
-func (m Model) ChosenDay(s session.Session) calendar.Date {
-	e := m.editor(s)
-	if !e.isEditable() {
-		return calendar.Date{}
-	}
-
-	if e.form.at != 0 {
-		return e.dateOf(e.form.at)
-	}
-	if w := e.timeQuery(); w.hasDay && len(w.days) > 0 { // no service is chosen yet, or nothing is free
-		return w.days[0]
-	}
-	return calendar.Date{}
 }
 
 // firstFree finds the first of the days that has free times at or after hour, and returns those times. It looks outside the
@@ -150,7 +135,7 @@ func (e *editor) timeQuery() timeQuery { return parseTimeQuery(e.s, e.when.text,
 
 // findTime chooses the time that suits the text best. "Friday 14" takes the first free time from 14:00 on a Friday.
 // "Friday 14:00" takes that very time, free or not. "14:00" alone takes it on the first day that has a free time from
-// then on.
+// then on. After a typed date, no other day is chosen.
 func (e *editor) findTime() {
 	query := e.timeQuery()
 	zone := e.s.Bookings.Zone
@@ -165,6 +150,9 @@ func (e *editor) findTime() {
 	if query.hasHour && len(near) > 0 { // with a typed hour, search only as far as the offers reach
 		days = near
 	}
+	if date := cmp.Or(query.date, e.when.date); !date.IsZero() {
+		days = []calendar.Date{date}
+	}
 	if e.form.service != "" {
 		if free := e.firstFree(days, query.hour); free != nil {
 			e.form.at = free[0]
@@ -177,11 +165,8 @@ func (e *editor) findTime() {
 		return
 	}
 	e.when.typedAt, _ = zone.Moment(query.days[0], query.hour)
-	// If the typed time is past, the next suitable day is meant: "Friday 9", typed on Friday at noon, is in a week. Only a
-	// typed date is never moved. It is recognised by query.days, which are consecutive for a date and a week apart for a weekday.
-	hasNextDay := len(query.days) > 1
-	isDate := query.hasDay && hasNextDay && query.days[1] == query.days[0].AddDays(1)
-	if e.when.typedAt < e.s.Now && hasNextDay && !isDate {
+	// If the typed time is past, the next suitable day is meant: "Friday 9", typed on Friday at noon, is in a week.
+	if e.when.typedAt < e.s.Now && len(query.days) > 1 && query.date.IsZero() {
 		e.when.typedAt, _ = zone.Moment(query.days[1], query.hour)
 	}
 
@@ -204,14 +189,15 @@ func (e *editor) refitTime() {
 	}
 }
 
-// takeNextFree moves the form to the next free time, on the same day or a later one.
+// takeNextFree moves the form to the next free time of the same day or, unless the clerk has typed that
+// date, of a later day.
 func (e *editor) takeNextFree() {
 	days := daysFrom(e.s, e.dateOf(e.form.at))
 
 	// Look for a later time on the same day (days[:1]) first, and then at the following days. The
 	// hour 0 admits any time of day.
 	free := slices.DeleteFunc(e.firstFree(days[:1], 0), func(at queue.Moment) bool { return at <= e.form.at })
-	if len(free) == 0 {
+	if len(free) == 0 && days[0] != e.when.date {
 		free = e.firstFree(days[1:], 0)
 	}
 	if len(free) > 0 {
@@ -250,16 +236,19 @@ func (e *editor) refreshTimes() {
 	e.when.dayWarning = e.whyNotTypedDay(query)
 }
 
-// suggestions returns the free times of the marked day from an hour on, or else all free times of
-// the next day that has any. It returns none if no time is marked.
+// suggestions returns the free times of the chosen day from an hour on, or else its earlier ones, or
+// else all free times of the next day that has any. It returns none if no day is chosen.
 func (e *editor) suggestions(hour calendar.TimeOfDay) []queue.Moment {
-	if e.form.at == 0 {
+	day := e.chosenDay()
+	if day.IsZero() {
 		return nil
 	}
 
-	days := daysFrom(e.s, e.dateOf(e.form.at))
-	if free := e.firstFree(days[:1], hour); free != nil {
-		return free
+	days := daysFrom(e.s, day)
+	for _, from := range []calendar.TimeOfDay{hour, 0} {
+		if free := e.firstFree(days[:1], from); free != nil {
+			return free
+		}
 	}
 	return e.firstFree(days[1:], 0)
 }
@@ -295,6 +284,9 @@ func (e *editor) focusTimeField() {
 func (e *editor) markTime(at queue.Moment) {
 	e.form.at = at
 	e.when.isToTheMinute = at == e.when.typedAt
+	if e.dateOf(at) != e.when.date {
+		e.when.date = calendar.Date{}
+	}
 }
 
 func (e *editor) stepTime(by int) {
@@ -307,7 +299,7 @@ func (e *editor) stepTime(by int) {
 // turnDay marks the first free time of the nearest earlier (-1) or later (1) day that suits the text.
 func (e *editor) turnDay(direction int) {
 	query := parseTimeQuery(e.s, e.when.text, e.s.Today())
-	shown := e.dateOf(e.form.at)
+	shown := e.chosenDay()
 	goesBack := direction < 0
 
 	// Keep only the days on the wanted side of the marked day, with the nearest first.
@@ -342,13 +334,15 @@ func (e *editor) acceptTime() {
 	}
 }
 
-// whyNoTime explains an empty list of suggested times.
+// whyNoTime explains why no time is marked.
 func (e *editor) whyNoTime() phrase.Text {
 	switch {
 	case !e.s.IsConnected:
 		return phrase.T("agenda.not_now")
 	case len(e.timeQuery().days) == 0:
 		return phrase.T("agenda.time_not_understood")
+	case len(e.when.free) > 0:
+		return phrase.T("bookingcard.choose_time")
 	}
 	return phrase.T("bookingcard.no_times")
 }
@@ -363,13 +357,14 @@ func (v *view) addWhen() {
 		v.when.text = t
 		v.when.isTyped = true
 		v.when.clicked = 0
+		v.when.date = v.timeQuery().date
 		v.findTime()
 	})
 
 	field.Steps = true
 	field.KeepsTextOnFocus = v.when.isTyped
 	field.Today = v.s.Today().String()
-	if day := v.ChosenDay(v.s); !day.IsZero() {
+	if day := v.chosenDay(); !day.IsZero() {
 		field.Day = day.String()
 	}
 	field.Empty = phrase.T("bookingcard.when_example")

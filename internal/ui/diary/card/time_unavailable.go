@@ -8,8 +8,9 @@ import (
 	"okienko/office/plan"
 )
 
-// If the clerk types a day that has no free time, the card suggests the times of a later day. A
-// line above the suggestions says so, or she would book a day that the resident has not asked for.
+// If the clerk types a day that has no free time, the card suggests the times of a later day, and
+// a line above them says so. After a typed date it marks none of them, or she would book a day that
+// the resident has not asked for.
 
 // whyNotTypedDay says that the typed day is closed, takes no new bookings, has no hours for
 // appointments or has no free time. It returns an empty text if no day is typed, or that day has

@@ -60,18 +60,43 @@ func TestATypedDayWithoutFreeTimesSaysSo(t *testing.T) {
 	}
 }
 
-func TestAFullDayIsFollowedByLaterTimesHoweverItIsTyped(t *testing.T) {
+func TestATypedDateIsNeverReplacedByAnotherDay(t *testing.T) {
+	const tuesday, wednesday, friday = "Tuesday, 24 November", "Wednesday, 25 November", "Friday, 27 November"
+
 	h := withFullTuesday(t)
 	for text, day := range map[string]string{
-		"24.11": "Friday, 27 November", "tomorrow": "Friday, 27 November", "tom": "Friday, 27 November",
-		"tuesday": "Tuesday, 1 December", // a weekday means only such days
+		"24.11": tuesday, "24.11 14": tuesday, "tomorrow": tuesday, "tom": tuesday, "tomorrow after 10": tuesday,
+		"25.11 14": wednesday, "27.11 15": friday, "27 November 15": friday,
+
+		// These name no single date.
+		"tuesday": "Tuesday, 1 December", "from 24.11": friday, "from tomorrow": friday,
 	} {
 		h.begin("pod", enter, text)
 		s := h.session()
-		if got := plain(s.DayName(h.card.ChosenDay(s))); got != day {
-			t.Errorf("%q: got the times of %s, want %s", text, got, day)
+		if got := plain(s.DayName(h.card.Visit(s).Day)); got != day {
+			t.Errorf("%q: %s is chosen, want %s", text, got, day)
 		}
 	}
+}
+
+func TestTheTimesAfterAFullDateAreListedButNotChosen(t *testing.T) {
+	h := withFullTuesday(t)
+	h.begin("pod", enter, "24.11", enter)
+	h.shows("Choose a time from the list")
+
+	h.do(card.Down, enter, enter)
+	h.wantTime("27.11 9:00")
+}
+
+func TestTheLastTimeOfATypedDateIsNotReplacedWhenItIsTaken(t *testing.T) {
+	h := newHost(t)
+	h.begin("pod", enter, "24.11 after 14:30", enter)
+	h.must(h.rival("24.11 14:30", booking.Contact{}))
+	h.do(enter)
+
+	s := h.session()
+	want(h, "the day", plain(s.DayName(h.card.Visit(s).Day)), "Tuesday, 24 November")
+	want(h, "is still new", h.card.IsNew(), true)
 }
 
 func TestATypedDayThatTakesNoNewBookingsSaysSo(t *testing.T) {

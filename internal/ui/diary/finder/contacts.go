@@ -119,6 +119,16 @@ func (c ContactSearch) whyEmpty(s session.Session, q Query) phrase.Text {
 	return phrase.T("diary.none_found")
 }
 
+// SearchedOnly returns a sentence that names the departments whose contacts are searched for the
+// viewer. It is empty if those are all the departments.
+func SearchedOnly(s session.Session) phrase.Text {
+	searched, isEverywhere := searchedDepartments(s)
+	if isEverywhere {
+		return phrase.Text{}
+	}
+	return phrase.T("finder.searched_only", "Departments", strings.Join(searched, ", "))
+}
+
 // searchedDepartments returns the names of the departments whose contacts a member searches for the
 // viewer, and whether those are all the departments.
 func searchedDepartments(s session.Session) (names []string, isEverywhere bool) {

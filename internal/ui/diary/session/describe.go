@@ -60,6 +60,18 @@ func (s Session) IsNoShow(b booking.Booking) bool {
 	return b.Phase == booking.Booked && s.Now > s.Office.LastCheckIn(b.At)
 }
 
+// IsHere reports whether the holder of b has a ticket that is waiting or being served.
+func (s Session) IsHere(b booking.Booking) bool {
+	t, hasTicket := s.Bookings.tickets[b.Ticket]
+	return hasTicket && t.phase != queue.Finished && !s.HasLeftUnserved(b)
+}
+
+// HasLeftUnserved reports whether the holder of b took a ticket today, which ended without a visit.
+func (s Session) HasLeftUnserved(b booking.Booking) bool {
+	phase := s.Bookings.tickets[b.Ticket].phase
+	return phase == queue.Missed || phase == queue.Left || phase == queue.Cancelled
+}
+
 // IsDisplaced reports whether a coming appointment has no hours or no desk any more.
 func (s Session) IsDisplaced(seat booking.Seat) bool {
 	isExpected := seat.Phase == booking.Booked || seat.Phase == booking.Unconfirmed
@@ -79,13 +91,13 @@ func (s Session) State(seat booking.Seat) Badge {
 	case seat.Phase == booking.Cancelled:
 		return Badge{"dash", phrase.T("agenda.state.cancelled")}
 	case t.phase == queue.Finished:
-		return Badge{"ticket", phrase.T("agenda.state.served", "Number", t.number)}
-	case t.phase == queue.Missed, t.phase == queue.Left, t.phase == queue.Cancelled:
+		return Badge{"check", phrase.T("agenda.state.served", "Number", t.number)}
+	case s.HasLeftUnserved(seat.Booking):
 		return Badge{"dash", phrase.T("agenda.state.gone", "Number", t.number)}
 	case t.number != "":
-		return Badge{"ticket", phrase.T("agenda.state.here", "Number", t.number)}
+		return Badge{"people", phrase.T("agenda.state.here", "Number", t.number)}
 	case seat.Phase == booking.Arrived:
-		return Badge{"ticket", phrase.T("agenda.state.came")}
+		return Badge{"check", phrase.T("agenda.state.came")}
 	// The office has called the appointment off. That needs no warning if staff have telephoned
 	// the holder (Rung), if it is past or has a desk again (not displaced), or if a message tells
 	// her (Notified).

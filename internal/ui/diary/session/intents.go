@@ -11,7 +11,7 @@ import (
 )
 
 // Intent is a side effect for the host to execute: a feed.Send whose tag begins with TagPrefix, a
-// Request or a PrinterRequest.
+// Request, a PrinterRequest or a SignIn.
 type Intent = any
 
 // TagPrefix begins the tag of every intent of the diary and its card.
@@ -19,6 +19,12 @@ const TagPrefix = "diary/"
 
 // OwnsTag reports whether an answer with this tag is for the diary.
 func OwnsTag(tag string) bool { return strings.HasPrefix(tag, TagPrefix) }
+
+// SignIn asks the host for a PIN. Once somebody has signed in, the host gives Then back to the diary,
+// so that the clerk need not ask again. It is sent only if [Session].CanSignIn is set.
+type SignIn struct {
+	Then any // a control leaves it nil, and the diary fills in the input that it was handling
+}
 
 // Request is an intent that package diaryio executes. Each gets one Answer with its tag.
 type Request interface{ isRequest() }

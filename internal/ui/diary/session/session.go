@@ -27,6 +27,7 @@ type Session struct {
 	Now         queue.Moment
 	Lang        string
 	IsConnected bool          // the window is in contact with the office
+	CanSignIn   bool          // nobody is signed in, and the host answers a [SignIn] by asking for a PIN
 	NewToken    booking.Token // a fresh token for a new appointment; set at least with each press of a button or key
 }
 

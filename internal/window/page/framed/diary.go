@@ -373,7 +373,10 @@ func (g *diaryGrid) turnDay(by int) {
 	// is then taken from the column at the opposite end, and moved by one week.
 	to := max(0, slices.IndexFunc(days, func(d page.DiaryDay) bool { return d.On })) + by
 	date := days[(to+len(days))%len(days)].Date
-	if to < 0 || to >= len(days) {
+	switch {
+	case len(days) == 1: // a single day is no week
+		date = dateIn(date, time.Time{}).AddDate(0, 0, by).Format(time.DateOnly)
+	case to < 0 || to >= len(days):
 		date = dateIn(date, time.Time{}).AddDate(0, 0, by*weekDays).Format(time.DateOnly)
 	}
 	g.w.send(page.PickedDay{ID: g.block.ID, Date: date})

@@ -14,7 +14,7 @@ import (
 )
 
 // This file draws one day of a diary's week. A box is a span of time in that day: an appointment,
-// or closed or blocked hours.
+// or free, closed or blocked hours. The column is shaded, and only free hours are white.
 
 const (
 	minBoxHeight = 18
@@ -29,7 +29,8 @@ const (
 // boxIcons holds the icon that marks each state of an appointment.
 var boxIcons = map[page.BoxKind]widgets.Icon{
 	page.NeedsPhoneCall: widgets.IconPhone,
-	page.Arrived:        widgets.IconCheck,
+	page.Arrived:        widgets.IconPeople,
+	page.Served:         widgets.IconCheck,
 	page.Missed:         widgets.IconDash,
 }
 
@@ -115,7 +116,12 @@ func (g *diaryGrid) day(r rect, d page.DiaryDay) {
 		return page.PickedTime{ID: id, Date: d.Date, Minute: minute - minute%pickedMinutes}
 	}))
 
-	g.past(r, d)
+	g.shade(r)
+	for _, box := range d.Boxes {
+		if box.Kind == page.Free {
+			w.Fill(g.scale.slice(r, box.From, box.To), w.Card, 0)
+		}
+	}
 	for minute := g.scale.from; minute < g.scale.to(); minute += minutesPerHour {
 		w.Fill(area(r.X, r.Y+g.scale.offsetOf(minute), r.W, 1), w.Rule, 0)
 	}
@@ -136,19 +142,19 @@ func (g *diaryGrid) day(r rect, d page.DiaryDay) {
 		}
 	}
 
-	// Blocked hours are drawn over closed ones, and appointments over both.
-	var unavailable []placedBox
-	for _, kind := range []page.BoxKind{page.Closed, page.Blocked} {
+	// Blocked hours are drawn over closed and free ones, and appointments over all of them.
+	var hours []placedBox
+	for _, kind := range []page.BoxKind{page.Closed, page.Free, page.Blocked} {
 		for _, box := range d.Boxes {
 			at := g.scale.slice(r.Inset(boxInset, 0), box.From, box.To)
 			at.CutTop(1)
 			if box.Kind == kind && !at.Empty() {
-				unavailable = append(unavailable, placedBox{box: box, area: at})
+				hours = append(hours, placedBox{box: box, area: at})
 			}
 		}
 	}
-	for i, p := range unavailable {
-		g.unavailableHours(p, d, slices.Concat(unavailable[i+1:], placed))
+	for i, p := range hours {
+		g.namedHours(p, d, slices.Concat(hours[i+1:], placed))
 	}
 
 	if g.scale.from < d.Past && d.Past < g.scale.to() { // a line marks the present time
@@ -177,25 +183,21 @@ func (g *diaryGrid) reveal(p placedBox) {
 	}
 }
 
-// past shades the hours that are over, up to the minute d.Past. High contrast has no shades, so it
-// hatches them with lines.
-func (g *diaryGrid) past(r rect, d page.DiaryDay) {
+// shade marks a column as time that cannot be booked. High contrast has no shades, so it hatches the
+// column with lines.
+func (g *diaryGrid) shade(r rect) {
 	const pitch = 6
 	w := g.w
-	r.H = g.scale.offsetOf(d.Past)
-	if r.Empty() {
-		return
-	}
 	w.Fill(r, w.Background, 0)
 	for y := r.Y; w.page.Contrast && y < r.Bottom(); y += pitch {
 		w.Fill(area(r.X, y, r.W, 1), w.Rule, 0)
 	}
 }
 
-// unavailableHours draws closed or blocked hours. above holds the boxes that will be drawn over
+// namedHours draws free, closed or blocked hours. above holds the boxes that will be drawn over
 // them. The name of the hours goes on the first line that none of those boxes covers, and is left
 // out if there is no such line.
-func (g *diaryGrid) unavailableHours(p placedBox, d page.DiaryDay, above []placedBox) {
+func (g *diaryGrid) namedHours(p placedBox, d page.DiaryDay, above []placedBox) {
 	const linePadding = 4
 
 	w := g.w
@@ -268,8 +270,12 @@ func (g *diaryGrid) boxBackground(r rect, d page.DiaryDay, box page.Box) (foregr
 		foreground = w.OnAction
 	case box.Kind == page.NeedsPhoneCall:
 		fill = w.CautionHighlight
-	case box.Kind == page.Missed:
-		fill = w.Card
+	case box.Kind == page.Arrived:
+		edge = w.Good
+	case box.Kind == page.Free: // day has filled it, below the lines of the hours
+		return w.Good
+	case box.Kind == page.Served, box.Kind == page.Missed:
+		fill = w.Background
 		edge = w.Rule
 		foreground = w.SecondaryText
 	case box.Kind == page.Blocked:
