@@ -192,8 +192,8 @@ func TestTheDiarysStoriesByMouseAndByKeys(t *testing.T) {
 		},
 		{
 			name:  "an hour in the next week",
-			keys:  `Ctrl+U|"m"|Enter|"2.12 10:00"|?4 grudnia|Enter|>Więcej:|Space|>Ile minut|"60"|!Umów mimo to|Enter`,
-			mouse: `Wizyta o|Nowa wizyta|Meldunek|"2.12 10:00"|?4 grudnia|Więcej:|@Ile minut|"60"|!Umów mimo to|Umów`,
+			keys:  `Ctrl+U|"m"|Enter|"2.12 10:00"|?nowy termin|Enter|>Więcej:|Space|>Ile minut|"60"|!Umów mimo to|Enter`,
+			mouse: `Wizyta o|Nowa wizyta|Meldunek|"2.12 10:00"|?nowy termin|Więcej:|@Ile minut|"60"|!Umów mimo to|Umów`,
 			endsWell: func(d *desktest.Desk) bool {
 				return hasBooking(d, func(b booking.Booking) bool { return b.Minutes == 60 })
 			},

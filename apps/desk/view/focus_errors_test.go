@@ -31,15 +31,15 @@ func (c *keyedDesk) wantFaultInSight(id string) {
 	c.t.Errorf("%s is out of sight", id)
 }
 
-func TestAClickOnMoveRevealsTheMissingChoice(t *testing.T) {
+func TestAClickOnMoveRevealsTheMissingTick(t *testing.T) {
 	c := smallDiary(t, "Ctrl+6", "Enter")
 	c.clickNamed("Przenieś")
 	c.settle()
-	c.SendKey(`"14"`)
+	c.SendKey(`"14:07"`)
 	c.canvas.Unfocus() // as the real driver does at a click
 	c.clickNamed("Przenieś")
 	c.settle()
-	c.wantFaultInSight(card.WhoID)
+	c.wantFaultInSight(card.AnywayID)
 }
 
 func TestAMessageDoesNotHideTheFocusedField(t *testing.T) {
