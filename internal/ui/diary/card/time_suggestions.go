@@ -237,14 +237,14 @@ func (e *editor) refreshTimes() {
 }
 
 // suggestions returns the free times of the chosen day from an hour on, or else its earlier ones, or
-// else all free times of the next day that has any. It returns none if no day is chosen.
+// else all free times of the next day that has any. It returns none without a marked time
+// or a typed date.
 func (e *editor) suggestions(hour calendar.TimeOfDay) []queue.Moment {
-	day := e.chosenDay()
-	if day.IsZero() {
+	if e.form.at == 0 && e.when.date.IsZero() {
 		return nil
 	}
 
-	days := daysFrom(e.s, day)
+	days := daysFrom(e.s, e.chosenDay())
 	for _, from := range []calendar.TimeOfDay{hour, 0} {
 		if free := e.firstFree(days[:1], from); free != nil {
 			return free
