@@ -88,7 +88,12 @@ func (m *Model) typeDays(text string) {
 	f.set(daysID, text)
 	f.typed = calendartext.When{}
 	f.picked = ""
-	if when, ok := calendartext.ParseWhen(text, m.today()); ok {
+
+	when, ok := calendartext.ParseWhen(text, m.today())
+	if !ok {
+		when, ok = calendartext.ParseHalfDays(text, m.today())
+	}
+	if ok {
 		f.typed = when
 		m.revealPeriod()
 	}

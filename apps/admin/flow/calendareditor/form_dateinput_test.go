@@ -27,3 +27,12 @@ func TestTheLastDayOfWithdrawingTakesEveryPhraseForADay(t *testing.T) {
 		}
 	}
 }
+
+func TestTuesdayMorningClosesUntilNoon(t *testing.T) {
+	w := newManager(t, town())
+	w.do("days=wtorek rano; kind=Closed")
+	if got := w.m.draft.entry; got.During != between(0, 12) || got.When.Bounds().To != w.m.today().AddDays(1) {
+		t.Errorf("got %+v, want tomorrow until noon", got)
+	}
+	w.wantText("12:00")
+}
