@@ -17,6 +17,7 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
+	"okienko/office/queue"
 )
 
 // Intent is a side effect that Update requests: feed.Send, section.Open or displaced.OpenContacts.
@@ -48,6 +49,7 @@ type Model struct {
 	waiting      map[plan.ServiceID]int           // the number of waiting tickets
 	closedUnits  []plan.UnitClosure               // closures that units have announced in notices
 	appointments displaced.Calendar
+	desks        []queue.Desk         // who is signed in where
 	displays     []screenform.Display // the displays that have hours of their own
 
 	cachedFor cacheKey // the inputs from which entries and permitted were computed
@@ -155,6 +157,7 @@ func (m *Model) onUpdate(update feed.Update) {
 		m.dayChanges++
 	}
 
+	m.desks = slices.Clone(update.State.Queue.Desks)
 	m.waiting = waitingByService(&update.State.Queue)
 	m.closedUnits = update.State.Signage.Days(&update.State.Queue, m.env.Zone).ClosedUnits
 	m.appointments = m.appointments.WithState(update.State, update.Now)

@@ -160,8 +160,7 @@ func (m *Model) subjectOptions(list, chosen []subject, choose func(subject)) (al
 		case s.is(officeKind):
 			option.ID = "office"
 		case s.is(deskKind):
-			department, _ := s.parent(m.plan)
-			option.Detail = phrase.Literal(m.wording().nameOf(department))
+			option.Detail = phrase.Literal(m.deskDetail(s))
 		default:
 			option.Detail = phrase.T("dates.subject." + string(s.kind))
 		}
