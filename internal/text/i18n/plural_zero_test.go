@@ -11,7 +11,7 @@ var neverZero = []string{
 	"admin.switch_off_waiting", "advice.queue", "answer.ahead", "desk.ask_close.alone", "desk.ask_leave_alone", "desk.break_alone",
 	"desk.request.waiting", "now.effect.close_kept", "now.effect.close_waiting", "now.effect.front_others", "now.effect.hours_waiting",
 	"now.effect.stop_waiting", "pause.only_interrupted", "place.todo_pins", "setup.room_people", "setup.stays_role", "setup.stays_service",
-	"diary.ring_count", "diary.tell_count", "displaced.untold", "arrival.ticket_for", "arrival.visit_for",
+	"diary.ring_count", "diary.tell_count", "displaced.untold", "displaced.untold_more", "arrival.ticket_for", "arrival.visit_for",
 }
 
 // amounts are figures in a table, where zero is a number like the others.

@@ -264,11 +264,14 @@ func (pb *pageBuilder) callsButton(label string) screen.Item {
 	return pb.Button(CallsID, phrase.T(label), func() { pb.intents = pb.ShowCalls(pb.s) })
 }
 
+// CallsNoteID is the ID of the warning that somebody is to be rung.
+const CallsNoteID = "diary/calls_note"
+
 // addCallsNote adds a warning that leads to the call list, while anybody is to be rung.
 func (pb *pageBuilder) addCallsNote(c *content) {
 	if open := pendingBookings(c.calls); len(open) > 0 {
 		note := pb.Note(page.Warning, CallsText(open))
-		note.ID = "diary/calls_note"
+		note.ID = CallsNoteID
 		note.Glyph = "phone"
 		note.Items = []screen.Item{pb.callsButton("diary.show_numbers")}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/diary"
 	"okienko/internal/ui/diary/card"
@@ -154,13 +155,24 @@ func (pb *pageBuilder) diaryPage() {
 }
 
 // addUnreachableNote warns of residents who are missing from the list of people to call because they
-// left no contact. The sidebar's badge counts them too.
+// left no contact. One closure often has both kinds of resident, and must not read as two problems
+// with different counts. So if the diary has its note about calls, that note says this too.
 func (pb *pageBuilder) addUnreachableNote(s session.Session) {
 	untold := slices.DeleteFunc(pb.Stranded(pb.env), func(b booking.Booking) bool { return !session.IsWithdrawnAndUnreachable(b) })
 	if len(untold) == 0 {
 		return
 	}
-	pb.UseColumn(&pb.Page.Top)
 	open := pb.Button("untold", phrase.T("agenda.open"), func() { pb.addIntents(pb.diary.Open(s, untold[0].ID)) })
-	pb.Warning(phrase.Plural("displaced.untold", len(untold)), open)
+
+	at := slices.IndexFunc(pb.Page.Left, func(b page.Block) bool { return b.ID == diary.CallsNoteID })
+	if at < 0 {
+		pb.UseColumn(&pb.Page.Top)
+		pb.Warning(phrase.Plural("displaced.untold", len(untold)), open)
+		return
+	}
+
+	note := &pb.Page.Left[at]
+	more := phrase.Plural("displaced.untold_more", len(untold))
+	note.Text = phrase.Literal(i18n.LocalizeAll(pb.env.Lang, []phrase.Text{note.Text, more}))
+	note.Items = append(note.Items, open)
 }
