@@ -93,6 +93,7 @@ var commandTable = []commandRow{
 	{everywhere[queue.ChangeHours](plan.EditHours), staff, anyMember, briefly},
 	{free[history.SealDay](), managers, anyMember, briefly},
 	{free[history.EraseNames](), onlyMembers, trusted, briefly}, // only a member can compute the rewritten day files
+	{everywhere[history.BeginStatistics](plan.EditServices), managers, trusted, briefly},
 	{free[queue.ShowPhoneCode](), displays, anyMember, briefly},
 	{free[queue.IssueToPhone](), web, anyMember, briefly},
 	{everywhere[queue.EndBurst](plan.StopIssuing), staff, anyMember, briefly},

@@ -23,3 +23,8 @@ func sealFacts(o Office, date string) []Fact {
 	}
 	return []Fact{{About: "history/" + date}}
 }
+
+// statisticsFacts returns the day on which statistics begin.
+func statisticsFacts(o Office, _ history.BeginStatistics) []Fact {
+	return []Fact{{"office/statistics", o.History.StatisticsBegin}}
+}

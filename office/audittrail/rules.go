@@ -193,6 +193,7 @@ var rules = []Rule{
 	// Past days.
 	ifChanged(func(o Office, c history.SealDay) []Fact { return sealFacts(o, c.Date) }),
 	ifChanged(erasureFacts),
+	ifChanged(statisticsFacts),
 
 	// Tickets on phones.
 	noEntry[queue.ShowPhoneCode](ownRecord),

@@ -15,6 +15,9 @@ const (
 	// FrontOfficeQuestion lets a manager decline the proposal that the front office books everywhere.
 	FrontOfficeQuestion = 21
 
+	// StatisticsBeginning lets a manager choose the day on which statistics begin.
+	StatisticsBeginning = 21
+
 	// FeedEncodingQuestions lets a source ask for its encoding while screens go on showing its data.
 	FeedEncodingQuestions = 21
 

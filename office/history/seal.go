@@ -14,6 +14,8 @@ type State struct {
 
 	Erased []Erased `json:"erased,omitempty"` // by index into Sealed; it ends at the last day from which anything was erased
 	Months int      `json:"months,omitempty"` // the retention period for names at the last sealing
+
+	StatisticsBegin string `json:"statistics_begin,omitempty"` // the first date that statistics count; empty for all
 }
 
 // Seal is the log's record of a day, enough to verify its file.
@@ -31,7 +33,7 @@ type Command interface {
 }
 
 // Commands returns a zero value of each command, for decoding a log.
-func Commands() []Command { return []Command{SealDay{}, EraseNames{}} }
+func Commands() []Command { return []Command{SealDay{}, EraseNames{}, BeginStatistics{}} }
 
 // Events returns a zero value of each event.
 func Events() []queue.Event { return []queue.Event{DaySealed{}} }

@@ -10,10 +10,12 @@ import (
 	"okienko/office/queue"
 )
 
-// nameSentences lists the sentences about erasing clerks' names.
+// nameSentences lists the sentences about past days: erasing clerks' names, and the beginning of statistics.
 var nameSentences = []sentence{
 	officeSentence(`names are kept for (\d+) months?`, keepNames),
 	automaticSentence(`an office file keeps names for (\d+) months?`, keepNames),
+	officeSentence(`statistics begin on (\S+)`, func(_ *Script, w []string) office.Command { return history.BeginStatistics{Date: w[0]} }),
+	officeSentence(`statistics count all days`, func(*Script, []string) office.Command { return history.BeginStatistics{} }),
 	automaticSentence(`a member opens day (\d+)`, func(s *Script, w []string) office.Command {
 		s.now = onDay(w[0], parseClock("8:00"))
 		return queue.OpenDay{Date: s.now.Time().Format(time.DateOnly), Opens: s.now, Closes: s.now.Add(8 * time.Hour)}

@@ -14,8 +14,10 @@ func statisticsTab() tab {
 			m.statistics, intents = statistics.Update(m.statistics, msg, m.env())
 			return m, intents
 		},
-		page:        func(m Model) (page.Page, bool) { return m.statistics.Page(m.env()), true },
-		hits:        func(m Model) []section.Hit { return statistics.Hits(m.prefs.Lang, m.mayAny(plan.SeePersons)) },
+		page: func(m Model) (page.Page, bool) { return m.statistics.Page(m.env()), true },
+		hits: func(m Model) []section.Hit {
+			return append(statistics.Hits(m.prefs.Lang, m.mayAny(plan.SeePersons)), m.statistics.BeginningHits(m.env())...)
+		},
 		worksAtDesk: true,
 	}
 }

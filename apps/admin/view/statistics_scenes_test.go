@@ -18,7 +18,7 @@ func counted(msgs ...flow.Msg) flow.Model { return countedIn(town(), msgs...) }
 // countedIn fills s with past days and returns a window on the statistics tab, with its requests
 // for figures answered.
 func countedIn(s *office.State, msgs ...flow.Msg) flow.Model {
-	autumn := statisticstest.Town{Departments: 7, Services: 9, Records: true, Now: time.Date(2026, 11, 23, 10, 0, 0, 0, time.UTC)}
+	autumn := statisticstest.Town{Departments: 7, Services: 9, Records: true, Begins: s.History.StatisticsBegin, Now: time.Date(2026, 11, 23, 10, 0, 0, 0, time.UTC)}
 	autumn.Fill(s)
 	m := window(s, health())
 	for _, msg := range append([]flow.Msg{press("tab_figures")}, msgs...) {
@@ -41,7 +41,15 @@ func countedIn(s *office.State, msgs ...flow.Msg) flow.Model {
 func figureScenes() map[string]flow.Model {
 	erased := town()
 	erased.History.Erased = []history.Erased{history.Names}
+	afterTrial := func() *office.State {
+		s := town()
+		s.Machines.Level = office.Level
+		s.History.StatisticsBegin = "2026-09-15"
+		return s
+	}
 	return map[string]flow.Model{
+		"figures-begun":    countedIn(afterTrial()),
+		"figures-begin":    countedIn(afterTrial(), press("begin"), page.Typed{ID: "begin_date", Text: "15.09.2062"}, press("begin_save")),
 		"figures-names":    countedIn(erased, press("people"), page.Picked{ID: "by", Row: "=clerk"}),
 		"figures":          counted(),
 		"figures-wait":     counted(press("waiting")),

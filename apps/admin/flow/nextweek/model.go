@@ -47,6 +47,7 @@ type Model struct {
 
 	plan       *plan.Plan
 	sealedDays int                 // how many past days have their final statistics
+	begins     string              // the first day that statistics count, or ""
 	booked     []queue.Appointment // of the next two weeks; replaced, never changed
 
 	lastRequest PlanWeek
@@ -63,6 +64,7 @@ type Model struct {
 type basis struct {
 	version plan.Version
 	sealed  int
+	begins  string
 	first   calendar.Date
 }
 
@@ -141,6 +143,7 @@ func (m Model) onOfficeUpdate(update feed.Update) Model {
 	}
 
 	m.sealedDays = len(update.State.History.Sealed)
+	m.begins = update.State.History.StatisticsBegin
 	m.booked = nil
 	today := update.State.Bookings.Zone.Date(update.Now)
 	for ahead := 0; ahead <= bookedDays; ahead++ {
@@ -154,7 +157,7 @@ func (m Model) refresh(force bool) (Model, []Intent) {
 	if m.env.NavItem != section.NextWeek || m.plan.Revision == 0 {
 		return m, nil
 	}
-	b := basis{version: m.plan.Version(), sealed: m.sealedDays, first: m.monday()}
+	b := basis{version: m.plan.Version(), sealed: m.sealedDays, begins: m.begins, first: m.monday()}
 	isDue := force || b != m.basis
 	if !isDue || m.forbidden() != nil {
 		return m, nil

@@ -8,6 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"okienko/apps/admin/flow/statistics"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
@@ -147,6 +148,10 @@ func (m Model) targetText() []phrase.Text {
 // basisText says what the figures rest on.
 func (m Model) basisText() []phrase.Text {
 	all := append(m.targetText(), phrase.Plural("nextweek.basis", m.week.PastDays))
+	if m.begins != "" {
+		all = append(all, statistics.BeginningText(m.begins))
+	}
+
 	booked := 0
 	for _, d := range m.week.Days {
 		booked += d.Booked

@@ -2,6 +2,7 @@ package overview
 
 import (
 	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/statistics"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -36,6 +37,8 @@ func (pb *pageBuilder) todayBlocks() []page.Block {
 		return nil
 	case !pb.maySeeFigures():
 		return []page.Block{{Kind: page.SecondaryText, Text: phrase.T("now.figures.no_right")}}
+	case pb.figures.date < pb.figures.begins: // today is not counted, so the cards would show zeros
+		return []page.Block{{Kind: page.SecondaryText, ID: "begins", Text: statistics.BeginningText(pb.figures.begins)}}
 	}
 	return []page.Block{{Kind: page.Stats, ID: CardsID, Rows: pb.cards()}, pb.ticketsByHour()}
 }

@@ -33,6 +33,7 @@ const (
 // The earlier days are requested again only until they are complete.
 type dayFigures struct {
 	date       string         // of the business day
+	begins     string         // the first day that statistics count, or ""
 	today      *stats.Report  // nil before the first result, and after a failure
 	earlier    []stats.Report // only days on which tickets were issued
 	isComplete bool           // no earlier day was missing
@@ -42,10 +43,11 @@ type dayFigures struct {
 }
 
 // withUpdate marks the figures as outdated if something has happened, and discards them when a new
-// business day begins.
+// business day begins or the beginning of statistics changes.
 func (f dayFigures) withUpdate(update feed.Update) dayFigures {
-	if date := update.State.Queue.Day.Date; date != f.date {
-		return dayFigures{date: date}
+	date, begins := update.State.Queue.Day.Date, update.State.History.StatisticsBegin
+	if date != f.date || begins != f.begins {
+		return dayFigures{date: date, begins: begins}
 	}
 	f.isFresh = f.isFresh && len(update.Events) == 0 && !update.Jump
 	return f

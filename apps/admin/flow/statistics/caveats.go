@@ -41,6 +41,19 @@ func (m Model) warnings() []phrase.Text {
 	return append(append(m.gaps(), m.erasedNamesNote()...), m.asOf())
 }
 
+// beginningNote says on which day statistics begin, if the office has chosen one.
+func (m Model) beginningNote() []phrase.Text {
+	if m.shown.begins == "" {
+		return nil
+	}
+	return []phrase.Text{BeginningText(m.shown.begins)}
+}
+
+// basisText says in a report what its figures are compared with, and on which day statistics begin.
+func (m Model) basisText() phrase.Text {
+	return phrase.Literal(i18n.LocalizeAll(m.env.Lang, append([]phrase.Text{m.comparisonText()}, m.beginningNote()...)))
+}
+
 // asOf says when the figures of an unfinished period were counted.
 func (m Model) asOf() phrase.Text {
 	key := "figures.unfinished"

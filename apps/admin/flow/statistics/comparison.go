@@ -12,7 +12,7 @@ import (
 // The summary compares the chosen period with the period before it, such as March with February.
 // This file chooses that earlier period, so that the comparison is fair.
 
-// businessDays returns the dates on which the office has worked, oldest first.
+// businessDays returns the dates on which the office has worked since statistics began, oldest first.
 func businessDays(s *office.State) (dates []string) {
 	for _, seal := range s.History.Sealed {
 		dates = append(dates, seal.Date)
@@ -23,6 +23,7 @@ func businessDays(s *office.State) (dates []string) {
 	if s.Queue.Day.Date != "" {
 		dates = append(dates, s.Queue.Day.Date)
 	}
+	dates = slices.DeleteFunc(dates, func(date string) bool { return !s.History.IsCounted(date) })
 	slices.Sort(dates)
 	return slices.Compact(dates)
 }

@@ -23,7 +23,11 @@ const (
 )
 
 // Count asks for the reports of several queries.
-type Count struct{ Queries [reportCount]stats.Query }
+type Count struct {
+	Queries [reportCount]stats.Query
+
+	begins string // Model.begins, which the member applies by itself; a change makes the figures outdated
+}
 
 // Counted is the result of [Count]. On failure, Reason is a catalogue key.
 type Counted struct {
@@ -88,7 +92,7 @@ func (m Model) count() (Model, []Intent) {
 	}
 	q[earlier] = m.comparison(q[parts])
 
-	m.lastRequest = request{Count: Count{q}, at: m.env.Now, isUnfinished: m.isUnfinished(p)}
+	m.lastRequest = request{Count: Count{Queries: q, begins: m.begins}, at: m.env.Now, isUnfinished: m.isUnfinished(p)}
 	m.isCounting = true
 	m.isStale = false
 	return m, []Intent{m.lastRequest.Count}
@@ -122,7 +126,7 @@ const (
 )
 
 func (m Model) countState() countState {
-	if m.lastRequest.Queries[detail] != m.query {
+	if m.lastRequest.Queries[detail] != m.query || m.lastRequest.begins != m.begins {
 		return countMissing
 	}
 	if m.isCounting {

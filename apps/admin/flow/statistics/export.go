@@ -108,7 +108,7 @@ func (m Model) tablesDocument() screen.Document {
 	d := screen.Document{
 		Title:     phrase.T("figures.title"),
 		Subtitles: []phrase.Text{m.officeName(), m.periodText(), m.department(q.Department)},
-		Notes:     slices.Concat(m.overtakings(), m.timedFromCall(), m.notTimed()),
+		Notes:     slices.Concat(m.beginningNote(), m.overtakings(), m.timedFromCall(), m.notTimed()),
 		Gaps:      m.warnings(),
 	}
 	for _, t := range topics {
@@ -148,7 +148,13 @@ func (m Model) csvDocument() screen.Document {
 	for i := range rows {
 		t.Rows = append(t.Rows, cells(m.label(r.By, &rows[i]), &rows[i].Figures, allMeasures, measure.csvCell))
 	}
-	return screen.Document{Tables: []screen.Table{t}, Gaps: append(m.gaps(), m.erasedNamesNote()...)}
+
+	// Programs read the file, so it gets a line about the beginning only if that cuts its period short.
+	gaps := append(m.gaps(), m.erasedNamesNote()...)
+	if r.From < m.shown.begins {
+		gaps = append(gaps, m.beginningNote()...)
+	}
+	return screen.Document{Tables: []screen.Table{t}, Gaps: gaps}
 }
 
 // glossary returns the glossary of the given measures.

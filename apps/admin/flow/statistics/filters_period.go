@@ -113,19 +113,3 @@ func (m Model) showTypedPeriod() (Model, []Intent) {
 	}
 	return m.showPeriod(period{from, to})
 }
-
-const skipFirstDayID = "skip_first_day"
-
-// addFirstDayButton offers to begin the period after the office's first day, on which tickets are
-// usually taken only to try the system. The heading of a report then names the days that it covers.
-func (pb *pageBuilder) addFirstDayButton() {
-	shown := periodOf(pb.query)
-	days := pb.daysIn(shown)
-	if len(days) < 2 || days[0] != pb.businessDays[0] {
-		return
-	}
-
-	rest := period{dateOf(days[0]).AddDays(1), shown.to}
-	skip := pb.Button(skipFirstDayID, phrase.T("figures.do_skip_first_day"), func() { pb.apply(pb.showPeriod(rest)) })
-	pb.Add(page.Block{Kind: page.Actions, Items: []screen.Item{skip}})
-}

@@ -26,7 +26,7 @@ type Intent = any
 // page. The reply clears isCounting and either replaces shown or sets failure. An export that is
 // asked for meanwhile waits in pendingExport.
 type Model struct {
-	nav nav.State[string, Intent] // holds an export's intent back until the audit trail has recorded it
+	nav nav.State[string, Intent] // its job is an export's intent that waits for the audit trail, or a new beginning
 	env section.Env               // as of the present call
 
 	plan         *plan.Plan
@@ -36,6 +36,9 @@ type Model struct {
 	isDayOpen    bool                  // the last of them is not over
 
 	namesErasedUntil string // the last day whose names were erased
+	level            int    // the office's feature level
+	begins           string // the first day that statistics count, or ""; businessDays has no earlier one
+	beginning        beginningForm
 
 	topic         topic    // the one whose tab is shown
 	showsRare     bool     // the fold of the waiting tab is open
@@ -79,13 +82,20 @@ func Update(m Model, msg any, w section.Env) (Model, []Intent) {
 	}
 
 	outcome, _ := m.nav.Update(msg)
-	if outcome != nil && outcome.Done { // the export is recorded, and may go ahead
-		return m, []Intent{outcome.Job}
+	if outcome != nil && outcome.Done {
+		if saved, isBeginning := outcome.Job.(history.BeginStatistics); isBeginning {
+			return m.onBeginningSaved(saved), nil
+		}
+		return m, []Intent{outcome.Job} // the export is recorded, and may go ahead
 	}
 
 	switch msg := msg.(type) {
 	case feed.Update:
+		beganBefore := m.begins
 		m = m.onOfficeUpdate(msg)
+		if m.begins != beganBefore {
+			return m.refresh()
+		}
 	case feed.Tick:
 		m.env.Now = msg.Now
 		return m.refresh()
@@ -96,7 +106,14 @@ func Update(m Model, msg any, w section.Env) (Model, []Intent) {
 			m.nav.SetNotice(msg.StatusLine())
 		}
 	case section.Open:
-		// The item names a topic, the clerks or an export. It is tried as each, and an unknown ID does nothing.
+		// The item names a topic, the clerks, the beginning or an export. It is tried as each, and an
+		// unknown ID does nothing.
+		if !m.nav.AtHome() {
+			m.nav.GoHome()
+		}
+		if msg.Item == beginID && m.mayChooseBeginning() {
+			m.openBeginning()
+		}
 		m = m.withTopic(msg.Item)
 		if msg.Item == clerksID {
 			m = m.withClerks()
@@ -146,7 +163,9 @@ func (m Model) onOfficeUpdate(update feed.Update) Model {
 		return m
 	}
 	q := &update.State.Queue
-	mustReload := update.Jump || m.names == nil
+	mustReload := update.Jump || m.names == nil || m.begins != update.State.History.StatisticsBegin
+	m.begins = update.State.History.StatisticsBegin
+	m.level = update.State.Machines.Level
 	m.isStale = m.isStale || update.Jump || len(update.Events) > 0
 	m.isDayOpen = q.Day.Open
 	m.namesErasedUntil = update.State.History.ErasedUntil(history.Names)

@@ -50,12 +50,17 @@ func (m *Model) buildPage() *pageBuilder {
 		return pb
 	}
 
+	if m.nav.Current() == beginID {
+		pb.beginningPage()
+		return pb
+	}
+
 	pb.addTabs()
 	pb.addExportButtons()
 	pb.UseColumn(&pb.Page.Top)
 	pb.addFilters()
 	pb.addNotes()
-	pb.addFirstDayButton()
+	pb.addBeginning()
 	pb.UseColumn(&pb.Page.Left)
 	pb.addFigures()
 	return pb

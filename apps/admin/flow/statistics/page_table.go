@@ -30,29 +30,27 @@ func (m Model) tableBlock(of topic, t screen.Table) page.Block {
 	}
 
 	if t.Total != nil {
-		total := m.tableRow(t.Columns, t.Total, page.Strong)
+		total := m.tableRow(t.Total, page.Strong)
 		total.ID = page.TotalID
 		b.Rows = append(b.Rows, total)
 	}
 	for _, cells := range t.Rows {
-		b.Rows = append(b.Rows, m.tableRow(t.Columns, cells, page.Plain))
+		b.Rows = append(b.Rows, m.tableRow(cells, page.Plain))
 	}
 	return b
 }
 
-func (m Model) tableRow(columns []screen.Column, cells []phrase.Cell, tone page.Tone) page.Row {
+func (m Model) tableRow(cells []phrase.Cell, tone page.Tone) page.Row {
 	row := page.Row{
 		Text:  cells[0].Text,
 		Order: int64(24 * 60 * cells[0].Days), // a date or time sorts by its value in minutes
 		Cells: make([]page.Cell, 0, len(cells)-1),
 	}
-	for i, c := range cells[1:] {
+	for _, c := range cells[1:] {
 		cell := page.Cell{Text: phrase.Literal(i18n.Cell(m.env.Lang, c)), Order: int64(c.Number), Tone: tone}
 		if c.Kind == phrase.KindEmpty { // a missing figure sorts below every number
 			cell.Order = math.MinInt32
 			cell.Tone = page.Dim
-		} else if columns[i+1].Signed {
-			cell.Text = phrase.Literal(m.signed(c))
 		}
 		row.Cells = append(row.Cells, cell)
 	}

@@ -18,18 +18,3 @@ func TestThePeriodTakesEveryPhraseForADay(t *testing.T) {
 		}
 	}
 }
-
-func TestTheFirstDayCanBeLeftOut(t *testing.T) {
-	g := open(t, town)
-	first := dateOf(g.m.businessDays[0])
-	month := monthOf(first)
-	g.pick(periodID, month.from.String()+"/"+month.to.String())
-
-	g.press(skipFirstDayID)
-	if got, want := periodOf(g.last().Queries[detail]), (period{first.AddDays(1), month.to}); got != want {
-		t.Errorf("got the period %v, want %v", got, want)
-	}
-	if _, isOffered := g.page().Item(skipFirstDayID); isOffered {
-		t.Error("the second day is offered as the first")
-	}
-}

@@ -42,7 +42,7 @@ func (m Model) summary() *screen.Summary {
 		Period:    m.capitalized(m.periodText()),
 		Subject:   m.department(r.Department),
 		CreatedAt: phrase.T("figures.made", "Date", calendartext.FormatDate(m.today())),
-		Basis:     m.comparisonText(),
+		Basis:     m.basisText(),
 		Warnings:  m.warnings(),
 		Cards:     m.cards(),
 		Numbers:   m.numbers(),
@@ -173,41 +173,5 @@ func (m Model) timeline() screen.Table {
 	t.Chart.Form = screen.ColumnChart
 	t.Chart.Labels = labels
 	t.Chart.Series[0].Values = values
-	return t
-}
-
-// ranking returns the departments or services that served most people. The argument which is the
-// index of a report. The ranking of parts also has a total, and the change from the earlier period.
-func (m Model) ranking(which, maxRows int) screen.Table {
-	r := m.shown.reports[which]
-	r.Rows = slices.Clone(r.Rows)
-	slices.SortStableFunc(r.Rows, func(a, b stats.Row) int { return b.People - a.People })
-
-	t := m.table(&r, headlineMeasures)
-	t.Title = phrase.T("figures.ranking." + string(r.By))
-	if which != parts {
-		t.Total = nil
-	} else if m.shown.isComparable() {
-		then := &m.shown.reports[earlier]
-		people := make(map[string]int, len(then.Rows))
-		for i := range then.Rows {
-			people[then.Rows[i].Key] = then.Rows[i].People
-		}
-		const changeAt = 2 // after the label and the people served
-		changed := func(row []phrase.Cell, from int) []phrase.Cell {
-			return slices.Insert(row, changeAt, change(row[1], phrase.CountCell(from)))
-		}
-		t.Columns = slices.Insert(t.Columns, changeAt, changeColumn("figures.change_people"))
-		t.Total = changed(t.Total, then.All.People)
-		// t.Rows[i] is r.Rows[i]: table drops only rows without a number, and people served is always known.
-		for i, row := range t.Rows {
-			t.Rows[i] = changed(row, people[r.Rows[i].Key])
-		}
-	}
-
-	if len(t.Rows) > maxRows {
-		t.Note = phrase.T("figures.busiest", "Some", strconv.Itoa(maxRows), "All", strconv.Itoa(len(t.Rows)))
-		t.Rows = t.Rows[:maxRows]
-	}
 	return t
 }

@@ -67,19 +67,21 @@ func (a *archive) checkFiguresRight(from service.Asker, q stats.Query) error {
 }
 
 // daysFor returns the addresses of the sealed days that a question covers, and the summaries of the
-// unsealed ones. The result today reports whether one of them is still open.
+// unsealed ones. The result today reports whether one of them is still open. Days before the
+// beginning of statistics are left out.
 func (a *archive) daysFor(q stats.Query) (sealed []manifest.Sum, unsealed []stats.Summary, today bool) {
 	a.host.Read(func(s *office.State) {
-		sealed = sealedFiles(s, q.Covers)
+		covers := func(date string) bool { return q.Covers(date) && s.History.IsCounted(date) }
+		sealed = sealedFiles(s, covers)
 		days := s.Queue.Past[:len(s.Queue.Past):len(s.Queue.Past)] // clipped, so that append copies
 		if !s.Queue.Day.Sealed {
 			days = append(days, s.Queue.Today())
 		}
-		today = s.Queue.Day.Open && q.Covers(s.Queue.Day.Date)
+		today = s.Queue.Day.Open && covers(s.Queue.Day.Date)
 
 		for _, day := range days {
 			zone, err := time.LoadLocation(day.Arranged.Zone)
-			if q.Covers(day.Day.Date) && err == nil {
+			if covers(day.Day.Date) && err == nil {
 				now := max(s.Queue.Now, queue.At(a.host.Now()))
 				unsealed = append(unsealed, stats.Summarize(history.Of(day), zone, now))
 			}

@@ -39,11 +39,11 @@ func (a *archive) answerWorkingDay(_ context.Context, from service.Asker, args j
 }
 
 // workingDayBefore returns the latest sealed day with tickets before date, and how many such days
-// precede it. An empty date means no limit.
+// precede it. An empty date means no limit. Days before the beginning of statistics are left out.
 func (a *archive) workingDayBefore(date string) (latest history.Seal, earlier int) {
 	a.host.Read(func(s *office.State) {
 		for _, seal := range s.History.Sealed {
-			if seal.Count == 0 || date != "" && seal.Date >= date {
+			if seal.Count == 0 || !s.History.IsCounted(seal.Date) || date != "" && seal.Date >= date {
 				continue
 			}
 			earlier++

@@ -47,6 +47,7 @@ type Town struct {
 	Departments, Services int
 	Records               bool      // it has appointments and requests for support, and its first department records outcomes
 	Now                   time.Time // local, on an open day
+	Begins                string    // the date on which its statistics begin, if it has chosen one
 }
 
 // Fill gives an office the town's departments, services and business days.
@@ -54,6 +55,7 @@ func (t Town) Fill(s *office.State) {
 	p := &s.Queue.Plan
 	p.Departments, p.Services = nil, nil
 	s.History.Sealed = nil
+	s.History.StatisticsBegin = t.Begins
 	for i := range t.Departments {
 		p.Departments = append(p.Departments, plan.Department{ID: plan.DepartmentID(fmt.Sprint("d", i)), Name: departments[i%len(departments)]})
 	}
@@ -83,7 +85,7 @@ func (t Town) days() (all []time.Time) {
 func (t Town) Figures(q stats.Query) (stats.Report, error) {
 	fold := stats.NewFold(q)
 	for _, d := range t.days() {
-		if q.Covers(d.Format(time.DateOnly)) {
+		if date := d.Format(time.DateOnly); q.Covers(date) && date >= t.Begins {
 			fold.Add(t.day(d))
 		}
 	}
