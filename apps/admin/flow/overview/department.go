@@ -1,6 +1,8 @@
 package overview
 
 import (
+	"slices"
+
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -70,7 +72,7 @@ func (pb *pageBuilder) ticketTable(status departmentStatus, selected queue.Ticke
 		Empty:   phrase.T("now.nobody_waits"),
 		Columns: []page.Column{column("ticket"), numberColumn("waited"), column("note")},
 	}
-	for _, t := range status.waiting {
+	for _, t := range frontFirst(status.waiting) {
 		wait := pb.now.Since(t.Reference) // Reference is the moment from which a ticket's wait counts
 		b.Rows = append(b.Rows, page.Row{
 			ID:     string(t.ID),
@@ -86,6 +88,22 @@ func (pb *pageBuilder) ticketTable(status departmentStatus, selected queue.Ticke
 		pb.nav.Open(atTicket)
 	})
 	return b
+}
+
+// frontFirst returns the tickets with those at the top that were put at the front of their queue. A
+// ticket that has returned, as from another desk, is called even before one that was sent there.
+func frontFirst(tickets []*queue.Ticket) []*queue.Ticket {
+	var returned, sent, rest []*queue.Ticket
+	for _, t := range tickets {
+		if t.BackFirst {
+			returned = append(returned, t)
+		} else if t.SentFirst {
+			sent = append(sent, t)
+		} else {
+			rest = append(rest, t)
+		}
+	}
+	return slices.Concat(returned, sent, rest)
 }
 
 // ticketNote returns a ticket's special status, if any. Of several, it names the first below.
