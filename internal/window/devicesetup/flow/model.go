@@ -67,6 +67,7 @@ type Model struct {
 	guardsPrinter bool      // the record's printer is taken to work, so an untested one must not replace it
 	found         []Printer // by the last search
 	searching     bool      // more may come
+	hasSearched   bool      // a search of the network has ended, so found is complete
 	test          testPrint
 	chosenBy      chooser // who has chosen the draft's printer on its page
 

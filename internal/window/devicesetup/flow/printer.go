@@ -19,6 +19,10 @@ const (
 	byNobody chooser = ""
 	bySearch chooser = "-found"  // the focus moves to the printer's row
 	byUser   chooser = "-chosen" // the focus moves to Next
+
+	// chooseAgain means that a search has found other printers on the network, but not the draft's.
+	// Its address has probably changed, so no row is chosen until the user picks one.
+	chooseAgain chooser = "-missing"
 )
 
 // The list, the field and the buttons of the page for the printer.
@@ -38,6 +42,7 @@ const searchKey = "F5"
 func (m Model) askPrinter() (Model, []Intent) {
 	m.found = nil
 	m.searching = false
+	m.hasSearched = false
 	m.test = testPrint{}
 	m.chosenBy = byNobody
 	return m.goTo(stepChoosePrinter), []Intent{FindPrinters{}}
@@ -101,6 +106,9 @@ func (m Model) chosenPrinter() string {
 	if m.address() != "" {
 		return "tcp:" + m.address()
 	}
+	if m.chosenBy == chooseAgain {
+		return ""
+	}
 	return m.draft.Printer
 }
 
@@ -129,6 +137,10 @@ func (m Model) printerRows() []page.Row {
 		}
 		if p.inNetwork() {
 			r.Detail = phrase.T("settings.by_network")
+		}
+		if m.isMissing(p.Config) {
+			r.Detail = phrase.T("settings.not_found")
+			r.Warn = true
 		}
 		if p.AccessDenied {
 			r.Detail = phrase.T("settings.locked")
@@ -163,8 +175,21 @@ func (m Model) onPrinters(p Printers) Model {
 	}
 
 	m.found = p.Found
+	m.hasSearched = m.searching && !p.More
 	m.searching = p.More
+	if m.address() == "" && m.isMissing(m.draft.Printer) && slices.ContainsFunc(p.Found, Printer.inNetwork) {
+		m.chosenBy = chooseAgain
+	}
 	return m
+}
+
+// isMissing reports whether a finished search of the network has not found a network printer, which
+// is written as in a machine file. Such a printer may lack the usual port.
+func (m Model) isMissing(config string) bool {
+	isFound := slices.ContainsFunc(m.found, func(p Printer) bool {
+		return p.Config == config || strings.HasPrefix(p.Config, config+":")
+	})
+	return m.hasSearched && Printer{Config: config}.inNetwork() && !isFound
 }
 
 func (p Printer) inNetwork() bool { return strings.HasPrefix(p.Config, "tcp:") }
