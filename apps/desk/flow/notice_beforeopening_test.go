@@ -74,6 +74,19 @@ func TestHerOwnDeskIsNotShownAsTaken(t *testing.T) {
 	}
 }
 
+func TestHerOwnDeskIsNotShownAsTakenWithoutPINs(t *testing.T) {
+	for machine, want := range map[string]string{"desk-1": "your desk", "desk-2": "taken: Anna Kowalska"} {
+		d := desktest.NewWithStaff()
+		d.Send(signin.Chose{Person: "anna"})
+		d.Office.Queue.Desks[0].Clerk = "Anna Kowalska"
+		d.Office.Queue.Desks[0].Machine = machine
+		d.Do(queue.PassTime{})
+		if got := english(d.Screen().SignIn.Desks[0].TakenBy); got != want {
+			t.Errorf("a desk taken on %s reads %q, want %q", machine, got, want)
+		}
+	}
+}
+
 func TestAnEarlyClerkCountsAsPresent(t *testing.T) {
 	d := switchedOff(1)
 	if desk, _ := d.Office.Queue.Desk("d1"); desk.There() {

@@ -127,7 +127,10 @@ func (m *Model) describeDesk(w part.Env, planned plan.Desk) viewmodel.Desk {
 	if d.Taken() {
 		shown.Item.Off = m.isBarred(w, d)
 		shown.TakenBy = phrase.T("desk.taken", "Clerk", d.Clerk)
-		if w.Auth.QueueNeedsPIN() && !m.isTakenByOther(w, d) { // without PINs, a namesake may sit there
+
+		// Without PINs, a namesake may sit at another computer.
+		isSurelyHers := w.Auth.QueueNeedsPIN() || d.On(w.Machine)
+		if isSurelyHers && !m.isTakenByOther(w, d) {
 			shown.TakenBy = phrase.T("deskhints.own_desk")
 		}
 	}
