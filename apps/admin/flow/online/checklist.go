@@ -64,7 +64,6 @@ func (pb *pageBuilder) checklist() {
 	pb.Page = page.Page{
 		Name:      "online-" + strconv.Itoa(pb.focusCount),
 		Title:     phrase.T("frame.online"),
-		Focus:     stepsID,
 		LeftShare: 0.4,
 	}
 	pb.HeaderButton(pb.Button(boardsID, phrase.T("board.page"), func() { pb.nav.Open(boardsPageID) }), "")
@@ -76,15 +75,25 @@ func (pb *pageBuilder) checklist() {
 	pb.Heading(pb.current.name())
 	pb.verdictNote(pb.shownVerdict())
 	pb.currentStep().form(pb)
+	pb.Page.Focus = pb.focusID(pb.Page.Right)
+}
 
-	firstField := slices.IndexFunc(pb.Page.Right, func(b page.Block) bool { return b.Kind == page.Field })
-	if firstField >= 0 && pb.focusCount > 0 {
-		pb.Page.Focus = pb.Page.Right[firstField].ID
-	}
+// focusID returns the control that gets the focus when the checklist appears with a form.
+func (m Model) focusID(form []page.Block) string {
 	// After the page about the server's certificate, a password typed again must not replace the address.
-	if pb.current == mailStep && pb.mail.form.password != "" {
-		pb.Page.Focus = passwordID
+	if m.current == mailStep && m.mail.form.password != "" {
+		return passwordID
 	}
+
+	firstField := slices.IndexFunc(form, func(b page.Block) bool { return b.Kind == page.Field })
+	hasPassword := slices.ContainsFunc(form, func(b page.Block) bool { return b.ID == passwordID })
+	switch {
+	case m.focusCount == 0 || firstField < 0:
+		return stepsID
+	case hasPassword && m.isPasswordRefused():
+		return passwordID
+	}
+	return form[firstField].ID
 }
 
 // stepTable lists the steps, and says under the title how many are done.

@@ -69,3 +69,14 @@ func TestOpeningTheStepDoesNotSignInAgainWhileMailWorks(t *testing.T) {
 		t.Errorf("got %+v, want no check of the server", g.sent)
 	}
 }
+
+func TestARefusedPasswordIsWhatTheAlarmsButtonSelects(t *testing.T) {
+	for code, want := range map[string]string{"login": passwordID, "busy": addressID} {
+		g := withStuckMail(t)
+		g.tell(MailProblem{Code: code, At: noon})
+		g.tell(g.m.Warnings(g.w)[0].Remedies[0].Open)
+		if got := g.page().Focus; got != want {
+			t.Errorf("after the problem %q, got the focus on %q, want %q", code, got, want)
+		}
+	}
+}
