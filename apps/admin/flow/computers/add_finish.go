@@ -7,6 +7,7 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/machines"
 )
 
@@ -81,7 +82,7 @@ func (m Model) StillToDo(w section.Env, warnings func() []section.Warning) []pag
 	var notes []page.Block
 	for _, warning := range warnings() {
 		if warning.Severity != section.Notice && warning.NavItem != section.Backups { // the page itself deals with backups
-			notes = append(notes, page.Block{Kind: page.Note, ID: warning.Cause, Severity: warning.Severity.Weight(), Text: warning.Text})
+			notes = append(notes, f.openWarningNote(warning))
 		}
 	}
 	for _, machine := range f.list {
@@ -99,7 +100,34 @@ func (m Model) StillToDo(w section.Env, warnings func() []section.Warning) []pag
 	if notes == nil {
 		return nil
 	}
-	return append([]page.Block{{Kind: page.Lead, Text: phrase.T("admin.finish_open")}}, notes...)
+	return append([]page.Block{{Kind: page.Lead, Text: phrase.T("admin.finish_open")}}, withoutRepeatedButtons(notes)...)
+}
+
+// openWarningNote returns a warning with its reason, and with those of its buttons that lead to a
+// page of this section.
+func (f fleet) openWarningNote(warning section.Warning) page.Block {
+	note := page.Block{Kind: page.Note, ID: warning.Cause, Severity: warning.Severity.Weight(), Text: warning.Text, Hint: warning.Detail}
+	for _, r := range warning.Remedies {
+		isAllowed := r.NeedsRightTo == nil || f.env.Forbids(r.NeedsRightTo) == nil
+		if r.Open.NavItem == section.Computers && r.Open.Item != "" && isAllowed {
+			note.Items = append(note.Items, page.Button(linkPrefix+r.Open.Item, r.Label, ""))
+		}
+	}
+	return note
+}
+
+// withoutRepeatedButtons keeps only the first of the buttons that lead to the same page, since a
+// button's ID must be unique.
+func withoutRepeatedButtons(notes []page.Block) (all []page.Block) {
+	isTaken := map[string]bool{}
+	for _, note := range notes {
+		note.Items = slices.DeleteFunc(slices.Clone(note.Items), func(b screen.Item) bool { return isTaken[b.ID] })
+		for _, b := range note.Items {
+			isTaken[b.ID] = true
+		}
+		all = append(all, note)
+	}
+	return all
 }
 
 // moveBackups makes a backup in the proposed folder. If that works, the section Backups makes it the

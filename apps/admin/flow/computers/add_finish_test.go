@@ -8,6 +8,7 @@ import (
 	"okienko/apps/admin/flow/backups"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/plan"
@@ -158,4 +159,20 @@ func TestTheNightNoteFollowsTheComputers(t *testing.T) {
 		s.Machines = append(s.Machines, machines.Machine{ID: "w", Role: machines.Web})
 		check(want)
 	}
+}
+
+func TestTheLastPageGivesTheReasonOfAFaultAndLeadsToIt(t *testing.T) {
+	w := afterAdmitting(t)
+	w.hear(machines.State{Machines: []machines.Machine{keeper("a", "Back office"), {ID: "n", Role: machines.Kiosk}}})
+	w.tell(localBackups)
+	w.press(nextID)
+
+	fault := section.NewWarning("start", section.Risk, phrase.Literal("Fault"), remedy("attention.do_check", checkItem("a")))
+	fault.Detail = phrase.Literal("Reason")
+	note := w.m.StillToDo(w.window, func() []section.Warning { return []section.Warning{fault} })[1]
+	if note.Hint.Literal != "Reason" || len(note.Items) != 1 {
+		t.Fatalf("got the note %+v, want the reason and a button", note)
+	}
+	w.press(note.Items[0].ID)
+	w.on(checking)
 }

@@ -99,10 +99,10 @@ func (f fleet) checkVoice(s remote.Status) finding {
 	if missing != nil {
 		found = faulty.because("check.voice.missing", "Languages", strings.Join(missing, ", ")).acceptableAs(machines.VoiceMissing)
 	}
-	if s.Voices == "" { // no synthesiser is in use
-		return found
+	if s.Voices != "" { // a synthesiser is in use
+		found.text = phrase.T("check.voice.named", "Finding", i18n.Localize(f.env.Lang, found.text), "Voices", s.Synthesisers)
 	}
-	return found.verdict.because("check.voice.named", "Finding", i18n.Localize(f.env.Lang, found.text), "Voices", s.Synthesisers)
+	return found
 }
 
 func (f fleet) checkPrinter(machine machines.Machine, s remote.Status) finding {

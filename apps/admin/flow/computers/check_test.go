@@ -350,3 +350,12 @@ func TestOnlyAKiosksCheckSaysHowToOpenTheStaffMenu(t *testing.T) {
 		}
 	}
 }
+
+func TestAMissingVoiceCanBeAcceptedBesideOtherVoices(t *testing.T) {
+	o := byTheHandbook()
+	o.reports["h/hall"].Voices = "pl en"
+	got := o.open(t).concern("check.voice.named/h").Risks
+	if want := []machines.Notice{{Kind: machines.VoiceMissing, Machine: "h"}}; !slices.Equal(got, want) {
+		t.Errorf("got the risks %v, want %v", got, want)
+	}
+}

@@ -79,7 +79,7 @@ func (pb *pageBuilder) explainCopy() {
 	pb.Body(phrase.T("holders.needs"))
 }
 
-// copyQuestion proposes the copy at the end of the form for a new computer. The default button's label
+// copyQuestion proposes the copy at the end of the form for a new computer. The default button
 // confirms that only staff can get at that computer.
 func (pb *pageBuilder) copyQuestion() {
 	pb.Heading(phrase.T("holders.ask_new", "Name", pb.invitedName()))

@@ -86,9 +86,15 @@ func (m *Model) request(intents ...Intent) { m.intents = append(m.intents, inten
 
 // onInput passes a message to its control. Editing a form clears its errors.
 func (m *Model) onInput(msg any) {
-	switch msg.(type) {
+	switch msg := msg.(type) {
 	case page.Pressed:
 		m.lastInput = m.now
+
+		// The window adds the notes of StillToDo to the finished page, so no control binds their links.
+		if to, isLink := LinkTarget(msg.ID); isLink && m.nav.Current() == finishing {
+			m.open(to.Item)
+			return
+		}
 	case page.Typed:
 		m.lastInput = m.now
 		m.clearErrors()

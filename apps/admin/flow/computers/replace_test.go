@@ -97,7 +97,7 @@ func TestAComputerThatIsOffSaysSinceWhen(t *testing.T) {
 	w.hear(threeComputers())
 	own := remote.Status{Machine: "a", Program: "admin"}
 	for ago, want := range map[time.Duration]string{
-		time.Minute: "offline " + w.m.clock(noon.Add(-time.Minute)), 48 * time.Hour: "offline " + w.m.date(noon.Add(-48*time.Hour)),
+		time.Minute: "offline " + w.m.clock(noon.Add(-time.Minute)), 48 * time.Hour: "offline " + w.m.dateTime(noon.Add(-48*time.Hour)),
 	} {
 		w.tell(Programs{Running: []remote.Status{own}, Gone: map[machines.ID]time.Duration{"d": ago}})
 		if got := w.stateOf("d") + " " + w.m.rows()[3].Cells[1].Text.Literal; got != want {

@@ -36,7 +36,7 @@ func (f fleet) state(machine machines.Machine) phrase.Text {
 	case f.mustStayOn(machine): // it is marked as switched off at times, but the office needs its vote
 		return phrase.T("computers.state_keep_on")
 	case f.isBeingReplaced(machine.ID):
-		return phrase.T("computers.state_replaced")
+		return f.stateWhileReplaced(machine)
 	case machine.Role == machines.Web:
 		return f.webState(machine)
 	}
@@ -50,6 +50,15 @@ func (f fleet) stateWhileCutOff(machine machines.Machine) phrase.Text {
 		return phrase.T("admin.state_silent")
 	}
 	return phrase.T("computers.state_not_known")
+}
+
+// stateWhileReplaced asks to leave a machine on while its successor takes over, unless it is off
+// already. A computer is often replaced because it has died.
+func (f fleet) stateWhileReplaced(machine machines.Machine) phrase.Text {
+	if f.isAbsent(machine) {
+		return phrase.T("computers.state_replaced_off")
+	}
+	return phrase.T("computers.state_replaced")
 }
 
 // ordinaryState returns a problem of a machine's programs, or else says whether the machine is on.

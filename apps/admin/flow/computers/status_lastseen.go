@@ -34,14 +34,14 @@ func (f fleet) lastSeen(machine machines.Machine) (at queue.Moment, isExact bool
 	return at, at != 0
 }
 
-// seenCell says when a machine was last heard: the time if that was today, or else the date.
+// seenCell says when a machine was last heard: the time, with the date unless that was today.
 func (f fleet) seenCell(machine machines.Machine) page.Cell {
 	if f.isOnline(machine) {
 		return page.Cell{Text: phrase.T("computers.seen_now"), Tone: page.Dim, Order: math.MaxInt64}
 	}
 	at, isExact := f.lastSeen(machine)
-	when := f.date(at)
-	if when == f.date(f.now) {
+	when := f.dateTime(at)
+	if f.date(at) == f.date(f.now) {
 		when = f.clock(at)
 	}
 

@@ -49,3 +49,12 @@ func TestThisComputerHasAMinuteToAnswerAfterItsStart(t *testing.T) {
 		t.Error("after two minutes: got no fault, want this computer's")
 	}
 }
+
+func TestNobodyIsAskedToLeaveADeadComputerOn(t *testing.T) {
+	o := byTheHandbook()
+	o.state.Replacements = []machines.Replacement{{Old: "h", New: "e"}}
+	o.switchOff("h")
+	if got := o.open(t).stateOf("h"); got != "being replaced" {
+		t.Errorf("got the state %q, want being replaced", got)
+	}
+}

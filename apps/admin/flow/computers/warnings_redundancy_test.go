@@ -46,7 +46,7 @@ func TestAComputerThatDiedBeforeTheWindowOpenedWasLastSeen(t *testing.T) {
 	for c, want := range map[struct {
 		silent   time.Duration
 		wasHeard bool
-	}]string{{time.Hour, true}: "7:00", {time.Hour, false}: "before 7:00", {48 * time.Hour, true}: "13.01.2027", {}: "unknown"} {
+	}]string{{time.Hour, true}: "7:00", {time.Hour, false}: "before 7:00", {48 * time.Hour, true}: "13.01.2027, 8:00", {}: "unknown"} {
 		w := open(t, keeper("a", "Office"), keeper("b", "Cellar"))
 		w.tell(Health{Known: true, Machines: []MachineStatus{{ID: "b", SilentFor: c.silent, WasHeard: c.wasHeard}}})
 		if got := i18n.Localize("en", w.m.seenCell(w.m.list[1]).Text); got != want {
