@@ -12,6 +12,7 @@ import (
 	"okienko/internal/machine/supervisor"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/keycopy"
+	"okienko/internal/ui/pinslips"
 	"okienko/internal/window/keysheet"
 	"okienko/office/machines"
 )
@@ -40,6 +41,8 @@ func (m *manager) performComputers(ctx context.Context, i any) bool {
 		go func() { m.loop.Send(m.keyPrinter.List(ctx)) }()
 	case keycopy.Print:
 		go m.keyPrinter.Print(i, m.loop.Send)
+	case pinslips.Print:
+		go m.keyPrinter.PrintSlips(i, m.loop.Send)
 	case keycopy.Withdraw:
 		m.keyPrinter.Withdraw()
 	case computers.Order:

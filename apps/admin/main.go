@@ -81,6 +81,7 @@ type manager struct {
 	printer     *diaryio.Printer
 	keyPrinter  *keysheet.Printer
 	preferences *statefile.File[flow.SavePreferences]
+	lastSignIn  *statefile.File[flow.SaveLastSignIn]
 	drafts      *statefile.File[setup.Drafts]
 	files       *filedialog.Chooser
 	backlog     view.Backlog // input that has not been drawn yet
@@ -117,6 +118,7 @@ func run(a fyne.App, s *appshell.Shell) {
 		self:        s.Members()[0],
 		runsMember:  s.Machine.Member,
 		preferences: statefile.Open[flow.SavePreferences](s.Machine.Data, firststart.ManagerState),
+		lastSignIn:  statefile.Open[flow.SaveLastSignIn](s.Machine.Data, "manager-sign-in"),
 		drafts:      statefile.Open[setup.Drafts](s.Machine.Data, "manager-drafts"),
 	}
 	m.printer = diaryio.NewPrinter(s.Machine.Data, s.Log)
@@ -204,6 +206,7 @@ func (m *manager) flowConfig(s *appshell.Shell) flow.Config {
 		NamedInFile: !s.Machine.Joins,
 		Folder:      appshell.DocumentsFolder(),
 		Preferences: m.preferences.Read(),
+		LastSignIn:  m.lastSignIn.Read(),
 		SetupDrafts: m.drafts.Read(),
 		Seed:        rand.Text(),
 	}
@@ -305,6 +308,10 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 	case flow.SavePreferences:
 		if err := m.preferences.Update(func(saved *flow.SavePreferences) { *saved = i }); err != nil {
 			m.log.Warn("how the window looks is not remembered", "error", err)
+		}
+	case flow.SaveLastSignIn:
+		if err := m.lastSignIn.Update(func(saved *flow.SaveLastSignIn) { *saved = i }); err != nil {
+			m.log.Warn("the last sign-in is not remembered", "error", err)
 		}
 	case overview.SimulateAdvice:
 		go func() { m.loop.Send(i.Run()) }()

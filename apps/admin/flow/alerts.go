@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
 	"okienko/office/feature"
 	"okienko/office/people"
 	"okienko/office/plan"
@@ -36,10 +37,21 @@ func (m Model) offersAlert() bool {
 // offersEndOfAlert reports whether the status line has a button that leads to the end of the alert
 // that it names. It has none while another alert is being prepared, or beside an alert's own button.
 func (m Model) offersEndOfAlert() bool {
-	mustSignIn := m.needsSignIn() && !m.hasFreeEmergencies()
 	isBusy := m.screens.ShowsEmergencyPages() && !m.screens.ShowsAlertChoice()
-	return m.offersAlert() && !mustSignIn && !isBusy && m.screens.AlertTexts(m.env()) != nil
+	return m.offersAlert() && !isBusy && m.screens.AlertTexts(m.env()) != nil
 }
+
+// onEndAlertPressed opens the page that ends the alert, after a sign-in if that needs one.
+func (m Model) onEndAlertPressed() Model {
+	if m.emergenciesAwaitSignIn() {
+		return m.afterSignIn(page.Pressed{ID: endAlertID}, "signin.then_end_alert")
+	}
+	m.screens = m.screens.OpenBannerAlert(m.env())
+	return m
+}
+
+// emergenciesAwaitSignIn reports whether the window is locked, and emergencies need a sign-in.
+func (m Model) emergenciesAwaitSignIn() bool { return m.needsSignIn() && !m.hasFreeEmergencies() }
 
 // hasFreeEmergencies reports whether anybody at this window may raise and end alerts, and end calls
 // for help. Nobody must be locked out in a fire, so that holds until the office requires PINs for
@@ -48,7 +60,7 @@ func (m Model) hasFreeEmergencies() bool { return !m.auth.QueueNeedsPIN() && !m.
 
 // showsAlertPages reports whether the pages for an emergency are open, and no sign-in covers them.
 func (m Model) showsAlertPages() bool {
-	return m.screens.ShowsEmergencyPages() && (!m.needsSignIn() || m.hasFreeEmergencies())
+	return m.screens.ShowsEmergencyPages() && !m.emergenciesAwaitSignIn()
 }
 
 // updateAlertPages passes input to the pages for an emergency. Anybody may be at a locked window,

@@ -66,10 +66,11 @@ func (m Model) updateHelp(msg Msg) (Model, []Intent) {
 type helpAction int
 
 const (
-	noHelpAction helpAction = iota // the call has no button
-	acceptHelp                     // says that help is coming; it takes no PIN
-	askToEndHelp                   // the first of the two presses that end the call
-	endHelp                        // the second press
+	noHelpAction    helpAction = iota // the call has no button
+	acceptHelp                        // says that help is coming; it takes no PIN
+	signInToEndHelp                   // asks for the PIN, and then counts as the first press
+	askToEndHelp                      // the first of the two presses that end the call
+	endHelp                           // the second press
 )
 
 // helpAction returns what the user can do about a call. Ending takes a call that was accepted from a
@@ -82,10 +83,11 @@ func (m Model) helpAction(call queue.HelpCall) helpAction {
 		return acceptHelp
 	}
 
-	mayEnd := call.ByManager && (!m.needsSignIn() || m.hasFreeEmergencies())
 	switch {
-	case !mayEnd:
+	case !call.ByManager:
 		return noHelpAction
+	case m.emergenciesAwaitSignIn():
+		return signInToEndHelp
 	case m.help.toEnd == call.No:
 		return endHelp
 	}
@@ -102,7 +104,12 @@ func (m Model) helpButton(call queue.HelpCall) screen.Item {
 	if action == noHelpAction {
 		return screen.Item{}
 	}
-	labels := []string{acceptHelp: "desk.do.help_accept", askToEndHelp: "desk.do.help_end", endHelp: "now.help.end_sure"}
+	labels := []string{
+		acceptHelp:      "desk.do.help_accept",
+		signInToEndHelp: "desk.do.help_end",
+		askToEndHelp:    "desk.do.help_end",
+		endHelp:         "now.help.end_sure",
+	}
 	return page.Button(helpButtonID(call), phrase.T(labels[action]), "")
 }
 
@@ -116,6 +123,8 @@ func (m Model) answerHelp(id string) (_ Model, intents []Intent) {
 	switch call := m.help.open[i]; m.helpAction(call) {
 	case acceptHelp:
 		intents = m.help.nav.Send(struct{}{}, queue.AnswerHelp{Help: call.No})
+	case signInToEndHelp:
+		m = m.afterSignIn(page.Pressed{ID: id}, "signin.then_end_help")
 	case askToEndHelp:
 		m.help.toEnd = call.No
 		m.help.askedAt = m.now

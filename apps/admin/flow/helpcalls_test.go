@@ -74,15 +74,16 @@ func TestTheManagerAnswersACallForHelp(t *testing.T) {
 	g.happens()
 	g.does(button)
 	g.shows("a manager is coming.")
-	if offered() {
-		t.Error("a locked window can end the alarm")
-	}
+	g.does(button)
+	g.does(button)
+	g.shows("Type your PIN to end the call for help.")
 	g.signInAs("zofia", pins["zofia"])
-	for _, left := range []int{1, 0} {
-		g.does(button)
-		if len(g.s.Queue.HelpCalls) != left {
-			t.Fatalf("the calls are %+v, want %d", g.s.Queue.HelpCalls, left)
-		}
+	if len(g.s.Queue.HelpCalls) != 1 {
+		t.Fatal("the alarm has ended without a confirmation")
+	}
+	g.does(button)
+	if len(g.s.Queue.HelpCalls) != 0 {
+		t.Fatalf("the calls are %+v, want none", g.s.Queue.HelpCalls)
 	}
 	g.happens(queue.CallForHelp{Desk: "d1"})
 	g.does(helpCallPrefix + "2")

@@ -50,8 +50,7 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 		m.screens = m.screens.OpenAlert()
 		return m, nil
 	case id == endAlertID && m.offersEndOfAlert():
-		m.screens = m.screens.OpenBannerAlert(m.env())
-		return m, nil
+		return m.onEndAlertPressed(), nil
 	case strings.HasPrefix(id, helpCallPrefix):
 		return m.answerHelp(id)
 	}

@@ -34,6 +34,7 @@ import (
 type Config struct {
 	Languages        []string        // to switch between
 	Preferences      SavePreferences // from the last run; the language defaults to the first
+	LastSignIn       SaveLastSignIn  // from the last run
 	Zone             *time.Location  // of the office; nil is UTC
 	Self             machines.ID     // the machine that this window runs on
 	NamedInFile      bool            // the machine file gives this machine its identity
@@ -94,6 +95,8 @@ type Model struct {
 
 	// The person at the window.
 	auth              authState
+	lastSignIn        lastSignIn
+	deferred          deferredInput
 	firstPIN          firstpin.Model
 	founder           firstpin.Founder
 	hasAskedForPIN    bool          // the page that asks for the first PIN has been open
@@ -137,6 +140,7 @@ func New(cfg Config) Model {
 		help:  newHelpCalls(),
 		auth:  authState{Model: signin.NewModel(string(cfg.Self), cfg.Zone)},
 
+		lastSignIn:   lastSignIn{name: cfg.LastSignIn.Name},
 		firstPIN:     firstpin.New(cfg.CanRescue),
 		founder:      founder,
 		overview:     overview.New(overview.Config{Zone: cfg.Zone, Self: string(cfg.Self), ReadForecast: cfg.ReadForecast}),

@@ -66,7 +66,14 @@ func protected(t *testing.T) *guarded {
 	g.does(nextID)
 	g.does("done")
 	g.does(signOutID)
-	g.on("sign_in_name")
+	g.on("sign_in_pin")
+	return g
+}
+
+// atNames is like protected, at the list of names.
+func atNames(t *testing.T) *guarded {
+	g := protected(t)
+	g.press(backID)
 	return g
 }
 
@@ -366,7 +373,7 @@ func TestNobodyIsLockedOutInAFire(t *testing.T) {
 	}
 	asking := func(t *testing.T) *guarded { return withoutPINs(t) }
 
-	for cover, open := range map[string]func(*testing.T) *guarded{"first_pin": asking, "sign_in_name": protected, "sign_in_pin": locked} {
+	for cover, open := range map[string]func(*testing.T) *guarded{"first_pin": asking, "sign_in_name": atNames, "sign_in_pin": locked} {
 		g := open(t)
 		g.on(cover)
 		g.press(alertID)
@@ -434,7 +441,7 @@ func TestAnAlertOpensNothingElse(t *testing.T) {
 		t.Errorf("got the frame %+v, want no sidebar and no search", f)
 	}
 	g.press(backID)
-	g.on("sign_in_name")
+	g.on("sign_in_pin")
 }
 
 func TestRequiredPINsCoverAlertsToo(t *testing.T) {
@@ -445,7 +452,7 @@ func TestRequiredPINsCoverAlertsToo(t *testing.T) {
 	g.shows("Calling tickets and raising alerts will then need a PIN too.")
 	g.does("require_now")
 	g.press(alertID)
-	g.on("sign_in_name")
+	g.on("sign_in_pin")
 }
 
 func TestAnEditorsComputerNeedsASignIn(t *testing.T) {

@@ -134,6 +134,7 @@ func TestASuccessorCannotUndoTheirOwnAppointment(t *testing.T) {
 		f.write(whoID, name)
 		f.press(nextID)
 		f.chooses("580317")
+		f.runIntents()
 		f.press(string(section.Services))
 		f.press("undo")
 		f.press(nextID)

@@ -2,11 +2,13 @@ package flow
 
 import (
 	"okienko/apps/admin/flow/computers"
+	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/signin"
+	"strconv"
 )
 
 // A locked window asks for a name and a PIN. Package signin, which the desk uses too, checks them
@@ -45,10 +47,25 @@ func (m *Model) buildSignInPage() *pageBuilder {
 func (m Model) signInPage() page.Page {
 	p := m.buildSignInPage().Page
 	p.Help = "pins"
+	if m.showsGlance() {
+		p.Bottom = m.overview.Glance(m.prefs.Lang)
+	}
+	if m.deferred.msg != nil {
+		p.Name += "/" + strconv.Itoa(m.deferred.count) // a new name moves the focus from the pressed button to the field
+		p.Top = append(p.Top, page.Block{Kind: page.Note, ID: "deferred", Glyph: "key", Text: m.deferred.prompt})
+	}
 	if m.screens.ShowsEmergencyPages() {
 		p.Top = append(p.Top, page.Block{Kind: page.Note, ID: "alert_sign_in", Severity: page.Warning, Glyph: "key", Text: m.screens.SignInText()})
 	}
 	return p
+}
+
+// showsGlance reports whether the sign-in also shows how many people wait. An office that requires
+// PINs for its queue shows nothing without one, and an editor's computer never shows the queues.
+func (m Model) showsGlance() bool {
+	isAllowed := !m.auth.QueueNeedsPIN() && !m.cfg.IsEditorComputer && !m.awaitsUpgrade()
+	isSettingPIN := m.auth.forgot.step != "" || m.auth.IsChoosingPIN() || m.auth.IsChangingPIN()
+	return isAllowed && !isSettingPIN && m.contact.Current // without contact, the figures would be old
 }
 
 // onSignInInput handles input at a locked window.
@@ -56,7 +73,11 @@ func (m Model) onSignInInput(msg Msg) (Model, []Intent) {
 	if m.auth.forgot.pendingTag != "" { // a new PIN is on its way to the office
 		return m, nil
 	}
+	if _, isDrop := msg.(content.FilesDropped); isDrop {
+		return m.afterSignIn(msg, "signin.then_files"), nil
+	}
 
+	m.lastSignIn.isOffered = true // from now on, the user says who is signing in
 	pb := m.buildSignInPage()
 	pb.Dispatch(msg) // pb points to m, so the control's action changes m
 	return m, pb.intents

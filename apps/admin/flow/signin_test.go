@@ -44,7 +44,8 @@ type guarded struct {
 	now queue.Moment
 	seq uint64
 
-	orders []computers.Order
+	orders      []computers.Order
+	savedSignIn SaveLastSignIn
 }
 
 var pins = map[plan.PersonID]string{"zofia": "735281", "anna": "246801", "ewa": "504030"}
@@ -116,7 +117,10 @@ func (g *guarded) runIntent() {
 	case computers.Order:
 		g.orders = append(g.orders, i)
 		return
-	case helpcall.Ring, overview.Count, online.RunChecks, setup.SaveDrafts, content.PrepareImports, ForgetOfficeName:
+	case helpcall.Ring, overview.Count, online.RunChecks, setup.SaveDrafts, content.PrepareImports, content.Import, ForgetOfficeName:
+		return
+	case SaveLastSignIn:
+		g.savedSignIn = i
 		return
 	default:
 		g.t.Fatalf("unexpected intent %T", i)
@@ -138,6 +142,9 @@ func (g *guarded) wait(d time.Duration) {
 
 func (g *guarded) signInAs(id plan.PersonID, digits string) {
 	g.t.Helper()
+	if strings.HasPrefix(g.m.Page().Name, "sign_in_pin") {
+		g.press(backID) // somebody else
+	}
 	g.tell(page.Picked{ID: namesID, Row: string(id)})
 	g.write(pinID, digits)
 	g.does(nextID)
@@ -189,7 +196,7 @@ func TestTheManagerSignsIn(t *testing.T) {
 	g.press("tab_machines")
 	g.on("machines")
 	g.does(signOutID)
-	g.on("sign_in_name")
+	g.on("sign_in_pin")
 	if len(g.s.People.SignedIn) > 0 {
 		t.Error("the office still counts the manager as signed in")
 	}
@@ -499,7 +506,7 @@ func TestAnIssuedPINIsHiddenWhenItsIssuerLeaves(t *testing.T) {
 	g.lockNow()
 	g = withIssuedPIN(t)
 	g.does(signOutID)
-	g.on("sign_in_name")
+	g.on("sign_in_pin")
 	g = withIssuedPIN(t)
 	g.does(ownPINID)
 	if strings.Contains(g.all(), "830194") {

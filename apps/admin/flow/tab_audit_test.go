@@ -74,7 +74,7 @@ func afterSearch(t *testing.T) *guarded {
 func TestSearchResultsAreOnlyForTheSearcher(t *testing.T) {
 	for name, leave := range map[string]func(g *guarded){
 		"covered": func(g *guarded) { g.lockNow(); g.does(backID) },
-		"out":     func(g *guarded) { g.does(signOutID) },
+		"out":     func(g *guarded) { g.does(signOutID); g.does(backID) },
 	} {
 		g := afterSearch(t)
 		leave(g)

@@ -11,7 +11,7 @@ func (g *guarded) statusButton() string { return g.m.Page().Frame.Status.Action.
 func TestTheRedLineLeadsToTheEndOfAnAlert(t *testing.T) {
 	g := protected(t)
 	g.raisesEvacuation()
-	g.on("sign_in_name")
+	g.on("sign_in_pin")
 	g.press(g.statusButton())
 	g.on("alert_proof")
 	if g.statusButton() != "" {
@@ -21,25 +21,27 @@ func TestTheRedLineLeadsToTheEndOfAnAlert(t *testing.T) {
 	g.does("end")
 	g.does("end")
 	g.press(backID)
-	g.on("sign_in_name")
+	g.on("sign_in_pin")
 	if g.s.Signage.Alerts[0].Ended == 0 || g.statusButton() != "" {
 		t.Errorf("got the alert %+v and the button %q, want it ended and no button", g.s.Signage.Alerts[0], g.statusButton())
 	}
 }
 
-func TestWithRequiredPINsTheRedLineWaitsForASignIn(t *testing.T) {
+func TestWithRequiredPINsTheRedLineAsksForThePIN(t *testing.T) {
 	g := protected(t)
 	g.raisesEvacuation()
 	g.signInAs("zofia", ownPIN)
 	g.press(string(section.People))
 	g.press("require_pins")
 	g.does("require_now")
-	g.on("sign_in_name")
-	if g.statusButton() != "" {
-		t.Error("the button is offered without a sign-in")
-	}
+	g.on("sign_in_pin")
 
-	g.signInAs("zofia", ownPIN)
 	g.press(g.statusButton())
+	g.shows("Type your PIN to end the alert.")
+	g.write(pinID, "111222")
+	g.does(nextID)
+	g.shows("tries are left")
+	g.write(pinID, ownPIN)
+	g.does(nextID)
 	g.on("alert_proof")
 }

@@ -26,7 +26,9 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	// Any message may change who is signed in or which page is shown, so bring the rest of the
 	// window in line.
 	m = m.syncSignedIn().syncDraftOwner().leaveUnofferedTab().forgetPrivate()
-	m, intents = m.followOpens(intents)
+	m, nameToSave := m.syncLastSignIn()
+	m, resumed := m.resumeDeferred()
+	m, intents = m.followOpens(slices.Concat(nameToSave, intents, resumed))
 	m, onReturn := m.returnOnceApplied()
 	m = m.syncWarnings().dropApprovalNote()
 	if m.isSignedOut() || m.screens.ShowsEmergencyPages() {

@@ -5,8 +5,10 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/staff"
 	"okienko/internal/status/feed"
+	"okienko/internal/ui/keycopy"
 	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/machines"
@@ -63,6 +65,15 @@ func withFirstPINs(msgs ...flow.Msg) flow.Model {
 	return m
 }
 
+// lockedOnAMorning returns a locked window in a busy office whose queue needs no PINs.
+func lockedOnAMorning(msgs ...flow.Msg) flow.Model {
+	s := town()
+	s.Queue = aMorning().Queue
+	s.Queue.Plan.People = staffed().Queue.Plan.People
+	s.People.PINs = []people.PIN{{Person: "zofia", Prepared: true, Protects: true}}
+	return window(s, health(), msgs...)
+}
+
 // firstPINScenes returns the pages on which an office without PINs gets them.
 func firstPINScenes() map[string]flow.Model {
 	unlisted, keyless, fromFiles := upgraded(), upgraded(), upgraded()
@@ -84,6 +95,10 @@ func firstPINScenes() map[string]flow.Model {
 		"first-pin-unlisted":   askedForFirstPIN(unlisted, write("name", "Zofia Maj"), write("pin", "123456"), press("next")),
 		"first-pin-key":        askedForFirstPIN(keyless),
 		"first-pin-given":      withFirstPINs(),
+		"first-pin-printers":   withFirstPINs(press(keycopy.PrintID), keycopy.PrintersListed{Names: []string{"Sekretariat", "Korytarz"}}),
+		"door-glance":          lockedOnAMorning(page.Picked{ID: "names", Row: "zofia"}),
+		"door-glance-names":    lockedOnAMorning(),
+		"door-dropped":         lockedOnAMorning(page.Picked{ID: "names", Row: "zofia"}, content.FilesDropped{Paths: []string{"plakat.png"}}),
 		"first-pin-offered":    window(upgraded(), health(), press("tab_staff")),
 		"first-pin-impossible": window(fromFiles, health(), press("tab_staff")),
 		"staff-protected":      withFirstPINs(press("done"), press("tab_staff")),

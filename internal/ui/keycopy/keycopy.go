@@ -23,7 +23,7 @@ type Model struct {
 	Random int    // random; selects the groups asked for
 
 	typed    [2]string // the two groups that the user has retyped from the paper
-	printing printing
+	printing Printing
 	file     savedFile
 }
 

@@ -41,8 +41,8 @@ const (
 	WithdrawID = "withdraw_sheet"
 )
 
-// printing is the state of printing the sheet.
-type printing struct {
+// Printing is the state of printing a secret sheet. Package pinslips uses it too.
+type Printing struct {
 	stage    printStage
 	printers printjob.Printers // while choosing
 	job      printjob.Report   // once sent
@@ -57,31 +57,37 @@ const (
 	sent                // the job is under way, or has ended
 )
 
-func (p printing) isUnderWay() bool { return p.stage == sent && !p.job.Stage.IsFinal() }
+// IsUnderWay reports whether a job has been sent, and has not ended.
+func (p Printing) IsUnderWay() bool { return p.stage == sent && !p.job.Stage.IsFinal() }
 
-func (p *printing) onPressed(id string, sheet Sheet) []Intent {
+// OnPressed handles the buttons. printOn returns the intent that prints on the chosen printer.
+func (p *Printing) OnPressed(id string, printOn func(printer string) Intent) []Intent {
 	printer, isPrinter := strings.CutPrefix(id, PrinterID)
 	switch {
-	case id == PrintID && !p.isUnderWay():
-		*p = printing{stage: listing}
+	case id == PrintID && !p.IsUnderWay():
+		*p = Printing{stage: listing}
 		return []Intent{ListPrinters{}}
 	case isPrinter && slices.Contains(p.printers.Names, printer):
-		*p = printing{stage: sent, job: printjob.Report{Printer: printer}}
-		return []Intent{Print{Sheet: sheet, Printer: printer}}
-	case id == WithdrawID && p.isUnderWay():
+		*p = Printing{stage: sent, job: printjob.Report{Printer: printer}}
+		return []Intent{printOn(printer)}
+	case id == WithdrawID && p.IsUnderWay():
 		return []Intent{Withdraw{}}
 	}
 	return nil
 }
 
-func (p *printing) onListed(printers printjob.Printers) {
+// OnReport notes a change in the job.
+func (p *Printing) OnReport(report printjob.Report) { p.job = report }
+
+// OnListed offers the printers, if they were asked for.
+func (p *Printing) OnListed(printers printjob.Printers) {
 	if p.stage == listing {
-		*p = printing{stage: choosing, printers: printers}
+		*p = Printing{stage: choosing, printers: printers}
 	}
 }
 
-// blocks ask for the printer, or report on the job.
-func (p printing) blocks(lang string) []page.Block {
+// Blocks ask for the printer, or report on the job.
+func (p Printing) Blocks(lang string) []page.Block {
 	// The note's ID changes with its text, so that a screen reader announces it.
 	note := page.Block{Kind: page.Note, ID: fmt.Sprint("printing/", p.stage, p.job.Stage, p.job.Cause)}
 	switch {
@@ -110,7 +116,7 @@ func (p printing) blocks(lang string) []page.Block {
 	return []page.Block{note}
 }
 
-func (p printing) printerButtons() page.Block {
+func (p Printing) printerButtons() page.Block {
 	buttons := page.Block{Kind: page.Actions, ID: "printers"}
 	for _, name := range p.printers.Names {
 		buttons.Items = append(buttons.Items, page.Button(PrinterID+name, phrase.Literal(name), ""))

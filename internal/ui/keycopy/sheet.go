@@ -73,10 +73,10 @@ func (m Model) Update(msg any, office, lang string) (Model, []Intent) {
 			m.file = savedFile{result: page.StatusLine{Text: phrase.T("welcome.line_deleted")}}
 		}
 	case PrintersListed:
-		m.printing.onListed(printjob.Printers(msg))
+		m.printing.OnListed(printjob.Printers(msg))
 	case JobChanged:
 		if msg.Key == m.Key { // a job may outlive the key that it prints
-			m.printing.job = msg.Report
+			m.printing.OnReport(msg.Report)
 		}
 	}
 	return m, nil
@@ -99,21 +99,21 @@ func (m Model) onPressed(id string, sheet Sheet) (Model, []Intent) {
 		m.file.asksToDelete = false
 		return m, []Intent{Delete{Path: m.file.path}}
 	}
-	intents := m.printing.onPressed(id, sheet)
+	intents := m.printing.OnPressed(id, func(printer string) Intent { return Print{Sheet: sheet, Printer: printer} })
 	return m, intents
 }
 
 // sheetBlocks offer to print or save the sheet, and report the results.
 func (m Model) sheetBlocks(lang string) []page.Block {
 	printButton := page.Button(PrintID, phrase.T("welcome.do_print_key"), "printer")
-	printButton.Off = m.printing.isUnderWay()
+	printButton.Off = m.printing.IsUnderWay()
 	buttons := []screen.Item{printButton}
 	if m.file.path == "" { // a second file would be one more to look after
 		buttons = append(buttons, page.Button(SaveID, phrase.T("welcome.do_save_key"), "document"))
 	}
 
 	all := []page.Block{{Kind: page.Actions, ID: "sheet_actions", Items: buttons}}
-	all = append(all, m.printing.blocks(lang)...)
+	all = append(all, m.printing.Blocks(lang)...)
 	return append(all, m.FileBlocks()...)
 }
 

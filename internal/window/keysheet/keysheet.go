@@ -1,5 +1,5 @@
 // Package keysheet prints the recovery key, or saves it as a PDF. The file is as sensitive as the
-// paper copy: anyone who has it has the key.
+// paper copy: anyone who has it has the key. The package also prints new PINs as slips.
 package keysheet
 
 import (

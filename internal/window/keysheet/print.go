@@ -11,6 +11,7 @@ import (
 	"okienko/internal/status/printjob"
 	"okienko/internal/text/printable"
 	"okienko/internal/ui/keycopy"
+	"okienko/internal/ui/pinslips"
 )
 
 // Printer prints the sheets of a window. A sheet goes from memory to the system's spooler.
@@ -39,21 +40,34 @@ func (p *Printer) List(ctx context.Context) keycopy.PrintersListed {
 	return keycopy.PrintersListed(printers)
 }
 
-// Print prints a sheet, and blocks until its job has ended. send receives each change of the job.
+// Print prints the sheet of a key, and blocks until its job has ended. send receives each change of
+// the job.
 func (p *Printer) Print(request keycopy.Print, send func(any)) {
+	onChange := func(r printjob.Report) { send(keycopy.JobChanged{Key: request.Sheet.Key, Report: r}) }
+	if err := p.print(request.Printer, newSheet(request.Sheet, time.Now()).document(), onChange); err != nil {
+		p.log.Warn("the recovery key is not printed", "error", err)
+	}
+}
+
+// PrintSlips is like Print, for a sheet of new PINs.
+func (p *Printer) PrintSlips(request pinslips.Print, send func(any)) {
+	onChange := func(r printjob.Report) { send(pinslips.JobChanged{Tag: request.Sheet.Tag, Report: r}) }
+	if err := p.print(request.Printer, slipsDocument(request.Sheet), onChange); err != nil {
+		p.log.Warn("the PINs are not printed", "error", err)
+	}
+}
+
+// print runs a job that Withdraw can end. onChange also gets the job's last report.
+func (p *Printer) print(printer string, document printable.Document, onChange func(printjob.Report)) error {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	p.mu.Lock()
 	p.withdraw = cancel
 	p.mu.Unlock()
 
-	onChange := func(r printjob.Report) { send(keycopy.JobChanged{Key: request.Sheet.Key, Report: r}) }
-	document := newSheet(request.Sheet, time.Now()).document()
-	report, err := p.device.PrintOn(ctx, request.Printer, document, onChange)
-	if err != nil {
-		p.log.Warn("the recovery key is not printed", "error", err)
-	}
+	report, err := p.device.PrintOn(ctx, printer, document, onChange)
 	onChange(report)
+	return err
 }
 
 // Withdraw takes the latest sheet out of the printer's queue.

@@ -56,13 +56,13 @@ func (n *newcomer) namesTheManager() {
 	n.presses("Return")
 }
 
-// signsInAsFounder signs in to Management after its start. It waits for the office first, because a
+// signsInAsFounder signs in again after Management's restart. It waits for the office first, because a
 // window holds a PIN for only a few seconds, and a busy machine may need longer.
 func (n *newcomer) signsInAsFounder() {
 	n.t.Helper()
 	n.sees(founder)
 	n.sees(label.Of("bykey.do_forgot")) // offered only while the office answers
-	n.signsInWithPIN(founder, managersPIN)
+	n.typesPIN(managersPIN)
 }
 
 // copiesTheKey saves the recovery key's sheet in the home folder, and types back the requested

@@ -123,6 +123,13 @@ func (n *newcomer) signsInWithPIN(name, pin string) {
 	n.t.Helper()
 	n.types(name)
 	n.presses("Return")
+	n.typesPIN(pin)
+}
+
+// typesPIN signs in as the person whom the window asks for a PIN. Management asks whoever signed in
+// there last.
+func (n *newcomer) typesPIN(pin string) {
+	n.t.Helper()
 	n.sees(label.Of("desk.do.somebody_else"))
 	n.types(pin)
 	n.presses("Return")
@@ -172,7 +179,7 @@ func TestAPINIsLockedEverywhere(t *testing.T) {
 
 	annas := manager.setsFirstPIN()
 	manager.requiresPINs()
-	manager.signsInWithPIN("Zofia", managersPIN)
+	manager.typesPIN(managersPIN)
 	manager.sees(label.Of("setup.add.person"), "F10")
 	manager.presses("Down")
 

@@ -39,7 +39,7 @@ func TestAComputerWithTheSecretsIsStolen(t *testing.T) {
 	manager.window.Stop()
 	manager.start()
 	manager.sees(label.Of("signin.title"))
-	manager.signsInWithPIN("Zofia", "580317")
+	manager.typesPIN("580317")
 	manager.choosesPIN("904172")
 	witness.Until("nothing that the thief has counts any more", func(s *office.State) bool {
 		roots := s.Machines.Authorities

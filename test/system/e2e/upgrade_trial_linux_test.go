@@ -59,7 +59,7 @@ func TestATrialOfANewVersionThereAndBack(t *testing.T) {
 	if second := o.isOnTrial(); second.Began <= first.Began {
 		t.Errorf("the trial is %+v, want a later one than %+v", second, first)
 	}
-	o.managerSignsIn()
+	o.manager.typesPIN(o.pin) // the name is remembered from the first upgrade
 	o.seesTrial()
 	o.manager.points(label.Of("admin.upgrade_end_trial"))
 	o.manager.points(label.Of("admin.upgrade_end_now"))

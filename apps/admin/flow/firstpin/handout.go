@@ -7,6 +7,7 @@ import (
 	"okienko/apps/admin/flow/staff"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/pinslips"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -114,6 +115,9 @@ func (pb *pageBuilder) handoutPage() {
 		pb.Add(note)
 	}
 
+	if !isWorking {
+		pb.addPrinting()
+	}
 	if hasFailed {
 		pb.FooterButton(pb.Button("again", phrase.T("firstpin.do_again"), pb.tryAgain), "")
 	}
@@ -122,4 +126,36 @@ func (pb *pageBuilder) handoutPage() {
 	done := pb.Button("done", phrase.T("firstpin.do_done"), pb.finish)
 	done.Off = isWorking && pb.w.IsConnected
 	pb.FooterButton(done, "")
+}
+
+// slipSheet returns the PINs that the office has stored, as slips.
+func (m *Model) slipSheet(lang string) pinslips.Sheet {
+	sheet := pinslips.Sheet{Tag: "first-pins", Lang: lang}
+	for _, h := range m.handouts {
+		if m.isGiven(h) {
+			sheet.Slips = append(sheet.Slips, pinslips.Slip{Name: h.person.Name, PIN: h.digits})
+		}
+	}
+	return sheet
+}
+
+// addPrinting offers to print the PINs, if there are any. It does so above them, since a long list
+// scrolls.
+func (pb *pageBuilder) addPrinting() {
+	if !slices.ContainsFunc(pb.handouts, pb.isGiven) {
+		return
+	}
+
+	pb.page.Top = pb.slips.Blocks(phrase.T("firstpin.do_print"), pb.w.Lang)
+	for _, block := range pb.page.Top {
+		for _, button := range block.Items {
+			pb.On(button.ID, func(p page.Pressed) { pb.updateSlips(p, pb.w.Lang) })
+		}
+	}
+}
+
+func (m *Model) updateSlips(msg any, lang string) {
+	var intents []Intent
+	m.slips, intents = m.slips.Update(msg, m.slipSheet(lang))
+	m.intents = append(m.intents, intents...)
 }

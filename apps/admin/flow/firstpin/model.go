@@ -9,11 +9,14 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
+	"okienko/internal/ui/keycopy"
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/pinslips"
 	"okienko/office/plan"
 )
 
-// Intent is a side effect that Update requests: feed.Send, staff.Draw or section.Open.
+// Intent is a side effect that Update requests: feed.Send, staff.Draw, section.Open or an
+// intent of package pinslips.
 type Intent = any
 
 // pageID identifies a page.
@@ -40,6 +43,8 @@ type Model struct {
 	manager  plan.Person
 	handouts []handout
 	isListed bool // the command that adds new colleagues to the plan has been tried
+
+	slips pinslips.Model // the printing of the handouts
 
 	drawCount int    // counts the requests to derive a PIN's verifier
 	drawTag   string // of the request that is under way, if any
@@ -99,6 +104,8 @@ func Update(m Model, msg any, w section.Env) (Model, []Intent) {
 			m.drawTag = ""
 			m.nav.Warn(phrase.T("pin.not_shared"))
 		}
+	case keycopy.PrintersListed, pinslips.JobChanged:
+		m.updateSlips(msg, w.Lang)
 	}
 
 	if builder.ControlID(msg) != "" {

@@ -10,6 +10,8 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
+	"okienko/internal/ui/keycopy"
+	"okienko/internal/ui/pinslips"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/machines"
@@ -42,11 +44,12 @@ type Model struct {
 
 	nav        nav.State[pageID, job]
 	chosen     plan.PersonID
-	drawCount  int    // counts the requests for a random PIN (Draw); the count tags the latest
-	drawn      Drawn  // the PIN being issued
-	typed      string // the retyped PIN
-	isMistyped bool   // the last retyping did not match
-	isSent     bool   // the drawn PIN was sent, so the office may have stored it
+	drawCount  int            // counts the requests for a random PIN (Draw); the count tags the latest
+	drawn      Drawn          // the PIN being issued
+	typed      string         // the retyped PIN
+	isMistyped bool           // the last retyping did not match
+	isSent     bool           // the drawn PIN was sent, so the office may have stored it
+	slip       pinslips.Model // the printing of the drawn PIN
 
 	intents []Intent // collected during one Update
 }
@@ -137,6 +140,8 @@ func Update(m Model, msg Msg, w section.Env) (Model, []Intent) {
 		if m.awaits(msg.Tag) {
 			m.nav.Warn(phrase.T("pin.not_shared"))
 		}
+	case keycopy.PrintersListed, pinslips.JobChanged:
+		m.updateSlip(msg, w.Lang)
 	}
 
 	if builder.ControlID(msg) != "" {
@@ -181,6 +186,7 @@ func (m *Model) onUpdate(update feed.Update) {
 func (m *Model) open(to pageID) {
 	m.drawn = Drawn{}
 	m.isSent = false
+	m.slip = pinslips.Model{}
 	m.stepTo(to)
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/pinslips"
 	"okienko/internal/ui/refusal"
 	"okienko/internal/ui/screen"
 	"okienko/office/people"
@@ -124,8 +125,28 @@ func (pb *pageBuilder) givenPage(person plan.Person) {
 	} else {
 		pb.Body(phrase.T("staff.given_hint"))
 	}
+
+	for _, block := range pb.slip.Blocks(phrase.T("firstpin.do_print_one"), pb.w.Lang) {
+		pb.Add(block)
+		for _, button := range block.Items {
+			pb.On(button.ID, func(p page.Pressed) { pb.updateSlip(p, pb.w.Lang) })
+		}
+	}
+
 	pb.buttons(pb.nextButton("staff.do_given", pb.goToNextPerson))
 	pb.page.Keys = []screen.Item{pb.homeButton()}
+}
+
+// updateSlip passes a message to the controls that print the new PIN.
+func (m *Model) updateSlip(msg any, lang string) {
+	person, _ := m.person()
+	sheet := pinslips.Sheet{Tag: m.drawn.Tag, Slips: []pinslips.Slip{{Name: person.Name, PIN: m.drawn.Digits}}, Lang: lang}
+
+	var intents []pinslips.Intent
+	m.slip, intents = m.slip.Update(msg, sheet)
+	for _, i := range intents {
+		m.request(i)
+	}
 }
 
 func (pb *pageBuilder) removePage(person plan.Person) {

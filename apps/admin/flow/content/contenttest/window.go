@@ -378,6 +378,9 @@ func (w *Window) SignIn(who plan.PersonID) {
 	if w.HasControl("sign_out") {
 		w.Press("sign_out")
 	}
+	if w.HasControl("pin") { // the window asks for the last person's PIN
+		w.Press("back")
+	}
 	if w.HasControl("names") {
 		w.Pick("names", string(who))
 	}
