@@ -37,6 +37,7 @@ const (
 	ProtocolBlob   = "okienko/blob/1"   // members that fetch sealed days from each other
 	ProtocolFiles  = "okienko/files/1"  // machines that fetch pictures and films
 	ProtocolUpload = "okienko/upload/1" // a manager's window that hands in a picture or film
+	ProtocolRelay  = "okienko/relay/1"  // a member that relays a newcomer to the member that made its code
 )
 
 // Identity holds a machine's certificate and key, and the office's root certificates that it
@@ -240,7 +241,7 @@ func (i *Identity) Signed(c *x509.Certificate) bool {
 // Accepting returns the TLS configuration for a member's port. Both sides must present a
 // certificate of the office.
 func (i *Identity) Accepting() *tls.Config {
-	return i.AcceptingOnly(ProtocolWindow, ProtocolRaft, ProtocolBlob, ProtocolFiles, ProtocolUpload)
+	return i.AcceptingOnly(ProtocolWindow, ProtocolRaft, ProtocolBlob, ProtocolFiles, ProtocolUpload, ProtocolRelay)
 }
 
 // AcceptingOnly is like Accepting, for a port with other protocols.

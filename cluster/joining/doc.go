@@ -18,7 +18,7 @@
 //
 // # Files
 //
-//   - newcomer.go, reception.go, register.go, message.go, refusal.go, dial.go: the protocol
+//   - newcomer.go, reception.go, relay.go, register.go, message.go, refusal.go, dial.go: the protocol
 //   - invitation.go, shortcode.go, symbols.go: what people pass from one machine to the other
 //   - cpace.go, proof.go: the cryptography of short codes and renewals
 //   - authority.go, credentials.go, pass.go, incarnation*.go: certificates

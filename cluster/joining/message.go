@@ -19,7 +19,8 @@ import (
 //	renewal           kindRenew, kindCredentials
 //	by recovery key   kindRecoveryKey, kindRegister
 //
-// The member may send kindRefused in place of any of its messages.
+// The member may send kindRefused in place of any of its messages. A member that relays a newcomer
+// to another member sends kindRelayed in place of kindShortCode; see relay.go.
 
 // kind is the type of a message.
 type kind byte
@@ -37,6 +38,8 @@ const (
 
 	kindRecoveryKey kind = 10 // from a newcomer: it has the recovery key
 	kindRegister    kind = 11 // from a member: the Register, encrypted to that key
+
+	kindRelayed kind = 12 // from a member to another: a newcomer's kindShortCode
 )
 
 // Timeouts and size limit of the protocol. Newcomers are not trusted.
@@ -94,16 +97,21 @@ func send(c net.Conn, k kind, v any) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	return body, sendBody(c, k, body)
+}
+
+// sendBody is like send, for a body that is encoded already.
+func sendBody(c net.Conn, k kind, body []byte) error {
 	if len(body) > maxMessageSize {
-		return nil, fmt.Errorf("a message of %d bytes is too long", len(body))
+		return fmt.Errorf("a message of %d bytes is too long", len(body))
 	}
 
 	head := binary.BigEndian.AppendUint32([]byte{byte(k)}, uint32(len(body)))
 	_ = c.SetWriteDeadline(time.Now().Add(stepTimeout))
 	if _, err := c.Write(append(head, body...)); err != nil {
-		return nil, disconnected(err)
+		return disconnected(err)
 	}
-	return body, nil
+	return nil
 }
 
 // receive reads a message of the given kind into v, and returns its body. While waiting for

@@ -69,7 +69,7 @@ func (n Newcomer) ByInvitation(ctx context.Context, i Invitation, others ...stri
 	})
 }
 
-// ByCode joins with a short code, at the member that shows it.
+// ByCode joins with a short code, at the member that has made it or at a member that relays to it.
 func (n Newcomer) ByCode(ctx context.Context, code ShortCode, addresses ...string) (Credentials, error) {
 	// The office is not known yet. CPace proves that the peer of this connection knows the code.
 	trust := func(tls.ConnectionState) error { return nil }
@@ -84,10 +84,14 @@ func (n Newcomer) joinByCode(c *tls.Conn, code ShortCode) (Credentials, error) {
 	return n.prove(c, bound, code)
 }
 
+// errGuessCounted is the cause of a WrongCode that has cost one of the code's tries. No other address
+// is tried then, since it would lead to the same code and cost another try.
+var errGuessCounted = errors.New("the office has counted a wrong try")
+
 // prove runs the newcomer's side of the short-code exchange, and returns the credentials. The
 // exchange is CPace, in which each side sends a public value (its share), and both derive a key
 // from the shares and the code. bound is the channel binding of c, a value known only to the two
-// ends of this TLS connection, which keeps the exchange from being relayed.
+// ends of this TLS connection, which keeps a stranger from relaying the exchange.
 func (n Newcomer) prove(c net.Conn, bound []byte, code ShortCode) (Credentials, error) {
 	req, err := n.newJoinRequest()
 	if err != nil {
@@ -125,7 +129,11 @@ func (n Newcomer) prove(c net.Conn, bound []byte, code ShortCode) (Credentials, 
 		return Credentials{}, err
 	}
 	var proof proofMessage
-	if _, err := receive(c, kindChecked, &proof); err != nil {
+	_, err = receive(c, kindChecked, &proof)
+	if err != nil && CodeOf(err) == WrongCode {
+		return Credentials{}, Refuse(WrongCode, "", errGuessCounted)
+	}
+	if err != nil {
 		return Credentials{}, err
 	}
 	if !hmac.Equal(proof.Tag, proofTag(key, memberSide)) {
@@ -240,10 +248,11 @@ func (n Newcomer) tryAddresses(
 			untried = slices.DeleteFunc(untried, func(a string) bool { return a == at })
 		}
 
-		// An error that is no refusal, such as a cancelled context, ends the attempt at once.
+		// An error that is no refusal, such as a cancelled context, ends the attempt at once. So does a
+		// wrong guess.
 		for _, err := range failed {
 			refusal, ok := errors.AsType[*Refusal](err)
-			if !ok {
+			if !ok || errors.Is(err, errGuessCounted) {
 				return Credentials{}, err
 			}
 			if bestError.Code == NobodyThere {

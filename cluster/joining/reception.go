@@ -11,6 +11,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net"
 	"sync"
 	"time"
 )
@@ -67,8 +68,9 @@ type Offer struct {
 // Short codes exist only in the Reception's memory: in the log, anybody with a copy could find a
 // code by trying.
 type Reception struct {
-	Host  Host
-	Clock func() time.Time // nil means time.Now
+	Host   Host
+	Relays Relays           // nil means that only this member's own codes are accepted
+	Clock  func() time.Time // nil means time.Now
 
 	mu          sync.Mutex        // guards what follows
 	offers      map[string]*offer // by the slot of the code
@@ -82,6 +84,13 @@ type offer struct {
 	mu        sync.Mutex // guards what follows
 	triesLeft int
 	taken     bool // a newcomer has proved that it knows the code
+}
+
+// newcomerConn is the connection on which a newcomer's messages arrive, directly or through another member.
+type newcomerConn struct {
+	net.Conn
+	binding []byte // the channel binding of the newcomer's own connection
+	address string // the newcomer's address
 }
 
 // Limits of a Reception. Genuine newcomers are few.
@@ -177,8 +186,17 @@ func (r *Reception) findOffer(slot string) *offer {
 	return r.offers[slot]
 }
 
+// hasValidOffer reports whether this member has a code with the given slot that has not expired.
+func (r *Reception) hasValidOffer(slot string) bool {
+	o := r.findOffer(slot)
+	return o != nil && !r.now().After(o.Expires)
+}
+
 // Serve handles one newcomer and closes the connection.
-func (r *Reception) Serve(ctx context.Context, c *tls.Conn) {
+func (r *Reception) Serve(ctx context.Context, c *tls.Conn) { r.serve(ctx, c, r.handleRequest) }
+
+// serve runs an exchange with handle, sends its last message or its refusal, and closes the connection.
+func (r *Reception) serve(ctx context.Context, c *tls.Conn, handle func(context.Context, *tls.Conn) (kind, any, error)) {
 	defer c.NetConn().Close()
 	defer context.AfterFunc(ctx, func() { c.NetConn().Close() })()
 
@@ -188,7 +206,7 @@ func (r *Reception) Serve(ctx context.Context, c *tls.Conn) {
 	}
 	defer r.leave()
 
-	k, answer, err := r.handleRequest(ctx, c)
+	k, answer, err := handle(ctx, c)
 	if err != nil {
 		r.refuse(c, err)
 		return
@@ -242,13 +260,30 @@ func (r *Reception) handleRequest(ctx context.Context, c *tls.Conn) (_ kind, ans
 		answer, err = r.serveByKey(req)
 		return kindRegister, answer, err
 	}
-	answer, err = r.certify(ctx, c, k, req, body)
+
+	binding, err := channelBinding(c)
+	if err != nil {
+		return 0, nil, err
+	}
+	from := newcomerConn{Conn: c, binding: binding, address: c.RemoteAddr().String()}
+
+	if k == kindShortCode && r.Relays != nil && !r.hasValidOffer(req.Slot) {
+		maker := r.findMaker(ctx, relayedRequest{Request: body, Binding: from.binding, Address: from.address})
+		if maker.err == nil {
+			return relayExchange(ctx, c, maker)
+		}
+		if CodeOf(maker.err) != WrongCode { // otherwise it may be an expired code of this member
+			return 0, nil, maker.err
+		}
+	}
+
+	answer, err = r.certify(ctx, from, k, req, body)
 	return kindCredentials, answer, err
 }
 
 // certify handles the requests that end with credentials. k is the kind of the request, and body is
 // req exactly as it was received, which the short-code exchange includes in its key.
-func (r *Reception) certify(ctx context.Context, c *tls.Conn, k kind, req joinRequest, body []byte) (Credentials, error) {
+func (r *Reception) certify(ctx context.Context, c newcomerConn, k kind, req joinRequest, body []byte) (Credentials, error) {
 	a, err := req.applicant()
 	if err != nil {
 		return Credentials{}, Refuse(Misunderstood, "", err)
@@ -316,13 +351,8 @@ func (r *Reception) serveInvited(ctx context.Context, req joinRequest, a Applica
 
 // serveRenewal renews the certificate of a machine that proves, for this connection, that it has
 // its key.
-func (r *Reception) serveRenewal(ctx context.Context, c *tls.Conn, req joinRequest, a Applicant) (Credentials, error) {
-	bound, err := channelBinding(c)
-	if err != nil {
-		return Credentials{}, err
-	}
-
-	if !verifyPossession(a.Key, bound, req.Request, req.Bound) {
+func (r *Reception) serveRenewal(ctx context.Context, c newcomerConn, req joinRequest, a Applicant) (Credentials, error) {
+	if !verifyPossession(a.Key, c.binding, req.Request, req.Bound) {
 		return Credentials{}, Refuse(UnknownHere, "", errors.New("the key is not in its hands"))
 	}
 
@@ -334,7 +364,7 @@ func (r *Reception) serveRenewal(ctx context.Context, c *tls.Conn, req joinReque
 // serveShortCode runs the member's side of the short-code exchange. Both sides prove that they know
 // the code without sending it. Both then show the same six digits, and the newcomer is admitted if
 // a person at this member confirms that.
-func (r *Reception) serveShortCode(ctx context.Context, c *tls.Conn, req joinRequest, a Applicant, requestBody []byte) (Credentials, error) {
+func (r *Reception) serveShortCode(ctx context.Context, c newcomerConn, req joinRequest, a Applicant, requestBody []byte) (Credentials, error) {
 	o := r.findOffer(req.Slot)
 	switch {
 	case o == nil:
@@ -375,12 +405,8 @@ func (r *Reception) serveShortCode(ctx context.Context, c *tls.Conn, req joinReq
 
 // agreeOnKey runs the member's side of CPace, the key exchange in cpace.go. It returns the key, and
 // the member's random contribution (nonce) to the six digits.
-func (r *Reception) agreeOnKey(c *tls.Conn, o *offer, req joinRequest, requestBody []byte) (key, nonce []byte, err error) {
-	bound, err := channelBinding(c)
-	if err != nil {
-		return nil, nil, err
-	}
-	exchange, err := newPake(o.Code.secret(), channelID(bound), req.Commit)
+func (r *Reception) agreeOnKey(c newcomerConn, o *offer, req joinRequest, requestBody []byte) (key, nonce []byte, err error) {
+	exchange, err := newPake(o.Code.secret(), channelID(c.binding), req.Commit)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -429,13 +455,13 @@ func (r *Reception) countAttempt(ctx context.Context, o *offer, isCorrect bool) 
 
 // awaitConfirmation asks the local person to confirm, sends keep-alives meanwhile, and admits the newcomer
 // on a yes.
-func (r *Reception) awaitConfirmation(ctx context.Context, c *tls.Conn, o *offer, a Applicant, digits string) (Credentials, error) {
+func (r *Reception) awaitConfirmation(ctx context.Context, c newcomerConn, o *offer, a Applicant, digits string) (Credentials, error) {
 	confirmCtx, cancel := context.WithTimeout(ctx, confirmTimeout)
 	defer cancel()
 
 	answer := make(chan bool, 1)
 	go func() {
-		answer <- o.Confirm(confirmCtx, Waiting{Machine: a.Machine, Address: c.RemoteAddr().String(), Digits: digits})
+		answer <- o.Confirm(confirmCtx, Waiting{Machine: a.Machine, Address: c.address, Digits: digits})
 	}()
 
 	keepAlive := time.NewTicker(keepAliveInterval)

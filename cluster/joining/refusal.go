@@ -14,7 +14,7 @@ const (
 	TornText      Code = "torn_text"      // a part of the text is missing or mistyped
 	NewerText     Code = "newer_text"     // the text is from a newer program
 	MistypedCode  Code = "mistyped_code"  // the short code has a typing mistake
-	WrongCode     Code = "wrong_code"     // nobody was invited with this code
+	WrongCode     Code = "wrong_code"     // the code is mistyped, or no longer valid
 	CodeLocked    Code = "code_locked"    // too many wrong tries
 	CodeExpired   Code = "code_expired"   // the invitation has expired
 	CodeUsed      Code = "code_used"      // another machine has joined with it

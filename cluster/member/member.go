@@ -151,6 +151,7 @@ func Open(cfg Config) (*Member, error) {
 
 	// Serve only once raft runs: serving a window needs to know the leader.
 	m.port.serveNewcomer = m.serveNewcomer
+	m.port.serveRelay = m.serveRelay
 	m.port.certificateChain = m.certificateChain
 	m.port.serveSighting = m.serveSighting
 	m.port.serveBlobs = m.serveBlobs
@@ -186,6 +187,7 @@ func newMember(cfg Config) *Member {
 
 	m.ownCommands = newOwnCommands(cfg.ID)
 	m.reception.Host = joiningHost{m}
+	m.reception.Relays = codeRelays{m}
 	m.reception.Clock = cfg.Clock
 	m.control = newControl()
 	m.ready.wake = make(chan struct{})

@@ -35,6 +35,7 @@ type port struct {
 	serveFiles    func(*tls.Conn) // downloads of pictures and films
 	serveUpload   func(*tls.Conn) // uploads of pictures and films
 	serveNewcomer func(*tls.Conn) // machines that join or renew their certificates
+	serveRelay    func(*tls.Conn) // members that relay such a machine; see membership_relay.go
 	serveSighting func(*tls.Conn) // machines that ask whether the office still works, because of a restore
 	serveRival    func(*tls.Conn) // members that may be on the other side of a split; see recovery_splitbrain.go
 
@@ -218,6 +219,8 @@ func (p *port) dispatch(raw net.Conn) {
 		}
 	case protocol == cluster.ProtocolBlob && isMember && p.sameIncarnation(peer.Incarnation):
 		p.serveBlobs(conn)
+	case protocol == cluster.ProtocolRelay && isMember && p.sameIncarnation(peer.Incarnation):
+		p.serveRelay(conn)
 	case protocol == cluster.ProtocolFiles:
 		p.serveFiles(conn)
 	case protocol == cluster.ProtocolUpload:

@@ -109,7 +109,7 @@ var adviceByCode = map[joining.Code]string{
 	joining.TornText:      "The invitation is incomplete or mistyped. Copy the whole text again.",
 	joining.NewerText:     "The invitation comes from a newer program. Update Okienko on this machine.",
 	joining.MistypedCode:  "There is a typing mistake in the code. Type the nine characters again; this attempt does not count.",
-	joining.WrongCode:     "This code matches no invitation. Type the code that the other machine shows now.",
+	joining.WrongCode:     "The code is mistyped or no longer valid. Type the code that the other machine shows now.",
 	joining.CodeLocked:    "The code was mistyped too often and is locked. Ask for a new one at the other machine.",
 	joining.CodeExpired:   "The invitation has expired. Ask for a new one at the other machine.",
 	joining.CodeUsed:      "Another machine has joined with this invitation. Ask for a new one at the other machine.",
