@@ -41,6 +41,10 @@ type Wanted struct {
 	// and the plan, or asks at its own screen.
 	Purpose machines.DisplayPurpose `json:"purpose,omitempty"`
 
+	// OutsideAddress is where a machine in another building reaches the office, as host:port. The
+	// office stores it for the day when the machine is replaced.
+	OutsideAddress string `json:"outside_address,omitempty"`
+
 	// Replaces names a machine whose name, role, marks and set-up the new machine takes. The office
 	// revokes the old machine once the new machine works.
 	Replaces machines.ID `json:"replaces,omitempty"`

@@ -22,7 +22,8 @@ var exampleSettings = map[machines.Role]string{
 }
 
 // newAnswerFile returns the content of an answer file: a new invitation, and the addresses of all trusted members. Any of
-// them can admit the new computer, which matters if the inviting member is switched off by then.
+// them can admit the new computer, which matters if the inviting member is switched off by then. For a
+// computer in another building, the file also has the outside address.
 func (m *manager) newAnswerFile(ctx context.Context, w cluster.Wanted) (config.AnswerFile, error) {
 	ctx, cancel := context.WithTimeout(ctx, inviteTimeout)
 	defer cancel()
@@ -32,6 +33,9 @@ func (m *manager) newAnswerFile(ctx context.Context, w cluster.Wanted) (config.A
 	}
 
 	file := config.AnswerFile{Invitation: invitation.Text, Settings: exampleSettings[w.Role]}
+	if w.OutsideAddress != "" {
+		file.At = []string{w.OutsideAddress}
+	}
 	for _, machine := range m.rescuer.lastRegister().Machines {
 		if machine.SharesSecrets() {
 			file.At = append(file.At, machine.Addresses...)
@@ -42,7 +46,7 @@ func (m *manager) newAnswerFile(ctx context.Context, w cluster.Wanted) (config.A
 	return file, nil
 }
 
-// saveAnswerFile makes an invitation for a roll-out or a replacement, and saves it as an answer file.
+// saveAnswerFile makes an invitation, and saves it as an answer file.
 func (m *manager) saveAnswerFile(ctx context.Context, s computers.SaveAnswerFile) {
 	wanted := wantedBy(s.Invite)
 	wanted.Places = s.MaxMachines
@@ -51,6 +55,10 @@ func (m *manager) saveAnswerFile(ctx context.Context, s computers.SaveAnswerFile
 		m.loop.Send(computers.FileSaved{Reason: failureKey(err, computers.NoAnswer)})
 		return
 	}
+	if s.IsForOne {
+		a.Name = s.Name
+	}
+
 	saved := m.saveDocument(s.FileName(), func(w io.Writer) error {
 		_, err := io.WriteString(w, config.FormatAnswerFile(a))
 		return err

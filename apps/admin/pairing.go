@@ -70,6 +70,8 @@ func wantedBy(i computers.Invite) cluster.Wanted {
 		StaysOn:  i.StaysOn,
 		Place:    i.Location,
 		Purpose:  i.Purpose,
+
+		OutsideAddress: i.OutsideAddress,
 	}
 }
 

@@ -67,6 +67,9 @@ func (m *Member) answerInvitation(ctx context.Context, from service.Asker, args 
 	if m.level() < feature.DisplayPurpose {
 		wanted.Purpose = ""
 	}
+	if m.level() < feature.OutsideAddresses {
+		wanted.OutsideAddress = "" // Management asks for it again at a replacement
+	}
 
 	// An invitation for several computers lasts longer, and has no short code. Places is the number
 	// of those computers. It is unrelated to Place, which says whether visitors can reach a
@@ -104,6 +107,8 @@ func (m *Member) answerInvitation(ctx context.Context, from service.Asker, args 
 		Places:   wanted.Places,
 		Replaces: wanted.Replaces,
 		Purpose:  wanted.Purpose,
+
+		OutsideAddress: wanted.OutsideAddress,
 	}})
 
 	switch {

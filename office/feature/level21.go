@@ -30,6 +30,9 @@ const (
 	// ClosedWindows lets a desk's window report that it closes, so that the desk is silent at once.
 	ClosedWindows = 21
 
+	// OutsideAddresses stores where a machine in another building reaches the office.
+	OutsideAddresses = 21
+
 	// AuditOfInterruptions makes the audit trail tell an interruption from any other pause.
 	AuditOfInterruptions = 21
 

@@ -29,6 +29,8 @@ type Invitation struct {
 
 	Purpose DisplayPurpose `json:"purpose,omitempty" level:"19"` // what a display will show at first
 
+	OutsideAddress string `json:"outside_address,omitempty" level:"21"` // see Machine.OutsideAddress
+
 	Replaces ID `json:"replaces,omitempty"` // the machine whose name, role, Keeps, StaysOn and place the new one inherits
 }
 
@@ -131,6 +133,8 @@ func (c InviteMachine) apply(s *State, at queue.Moment) ([]queue.Event, *queue.R
 		return nil, wrongField("place")
 	case !invitation.Purpose.fits(invitation.Role):
 		return nil, wrongField("purpose")
+	case len(invitation.OutsideAddress) > maxTextLength:
+		return nil, wrongField("outside_address")
 	case invitation.Name == "" || max(len(invitation.Name), len(invitation.By), len(invitation.Person)) > maxTextLength:
 		return nil, wrongField("name")
 	case invitation.Places < 0 || invitation.Places > MaxPlaces:
@@ -203,6 +207,7 @@ func (c AdmitMachine) apply(s *State, at queue.Moment) ([]queue.Event, *queue.Re
 	m.StaysOn = invitation.StaysOn
 	m.Place = invitation.Place
 	m.Purpose = invitation.Purpose
+	m.OutsideAddress = invitation.OutsideAddress
 
 	events, refusal := s.admitSuccessor(invitation.Replaces, m, at)
 	if refusal != nil {

@@ -85,6 +85,10 @@ type Machine struct {
 
 	Purpose DisplayPurpose `json:"purpose,omitempty" level:"19"` // what a display was added for
 
+	// OutsideAddress is the host:port at which a machine in another building reaches the office, as
+	// the manager gave it in the invitation. It is proposed again for the machine's successor.
+	OutsideAddress string `json:"outside_address,omitempty" level:"21"`
+
 	// WasPublic marks a display that has moved from a public place to a staff room. Visitors may
 	// have left files on it.
 	WasPublic bool `json:"was_public,omitempty"`
@@ -142,7 +146,7 @@ func (m Machine) invalidField() string {
 		return "name"
 	case !isHex(m.Key, 64):
 		return "key"
-	case tooManyAddresses(m.Addresses):
+	case tooManyAddresses(m.Addresses) || len(m.OutsideAddress) > maxTextLength:
 		return "addresses"
 	case m.Level < 0:
 		return "level"

@@ -37,6 +37,10 @@ func replaceScenes() map[string]flow.Model {
 	twins.Machines.Machines = append(twins.Machines.Machines, next)
 	twins.Machines.Replacements = []machines.Replacement{{Old: "m-2", New: next.ID}}
 
+	branch := town()
+	display := &branch.Machines.Machines[2]
+	display.Keeps, display.StaysOn, display.OutsideAddress = false, false, "urzad.example.pl:17411"
+
 	alone := town()
 	alone.Machines.Machines = alone.Machines.Machines[:1]
 	failed := backups.Made{Problem: "make a backup in /mnt/kopie/okienko: too little space is left on the disk: 120 MB are free, and the backup needs 35 MB and leaves 300 MB to the office's data"}
@@ -52,10 +56,21 @@ func replaceScenes() map[string]flow.Model {
 		"start-over":      window(alone, health(), press("start_over")),
 		"start-over-fail": window(alone, health(), press("start_over"), write("name", alone.Machines.Machines[0].Name), press("next"), failed),
 		"replace":         window(town(), dead, pick("m-2"), press("replace")),
+		"replace-far":     window(branch, health(), pick("m-3"), press("replace")),
+		"add-far":         addFar("urzad.example.pl:174110", press("next")),
+		"add-far-file":    addFar("urzad.example.pl:17411", press("save_answers"), computers.FileSaved{Path: "/home/anna/Dokumenty/okienko-answers-hall-filia.yaml"}),
+		"add-far-code":    addFar("urzad.example.pl:17411", press("next"), computers.Invited{Code: "7KF-2MQ-X4D", QR: "OKIENKO:", Expires: morning.Add(10 * time.Minute)}),
 		"remove-needed":   window(town(), dead, pick("m-3"), press("remove")),
 		"awaited":         window(town(), health(), stopped, feed.Tick{Now: morning.Add(time.Minute)}),
 		"switch-off-one":  window(books, health(), press("switch_off")),
 	}
+}
+
+// addFar fills in the form for a display in another building, and then sends further messages.
+func addFar(address string, then ...flow.Msg) flow.Model {
+	form := window(town(), health(), press("add"), write("name", "Filia"), choose("role", 2), choose("purpose", 1),
+		press("far"), write("outside_address", address))
+	return after(form, then...)
 }
 
 func townWithEndingKey() *office.State {

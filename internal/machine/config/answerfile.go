@@ -3,11 +3,11 @@ package config
 import (
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
 
 	"okienko/internal/text/phrase"
+	"okienko/office/machines"
 )
 
 // AnswerFile holds the input for joining an office, read from a file on machines that are set up
@@ -57,10 +57,13 @@ func readAnswers(file string, text []byte) (AnswerFile, error) {
 	return answers, nil
 }
 
-// FormatAnswerFile returns the text of an answer file for a roll-out. It contains only the
-// invitation, the addresses and the settings.
+// FormatAnswerFile returns the text of an answer file that Management saves. It contains only the
+// invitation, the name, the addresses and the settings.
 func FormatAnswerFile(a AnswerFile) string {
 	text := "invitation: " + strconv.Quote(a.Invitation) + "\n"
+	if a.Name != "" {
+		text += "name: " + strconv.Quote(a.Name) + "\n"
+	}
 	if len(a.At) > 0 {
 		text += "at:\n"
 	}
@@ -84,13 +87,11 @@ func (v value) yamlOfKeys(keys []field) string {
 	return text.String()
 }
 
-// parseMachineName parses a machine's name. Like the office's rules, it limits both the characters
-// and the bytes.
+// parseMachineName parses a machine's name, with the limit of the office's rules.
 func parseMachineName(v value) string {
-	const limit = 50
 	name := v.text()
-	if utf8.RuneCountInString(name) > limit || len(name) > 2*limit {
-		v.reportInvalid(phrase.T("problem.too_long", "To", strconv.Itoa(limit)))
+	if len(name) > machines.MaxName {
+		v.reportInvalid(phrase.T("computers.too_long"))
 	}
 	return name
 }

@@ -18,6 +18,9 @@ type Line struct {
 	cutAt   atomic.Int64 // the line is cut once carried reaches this; zero means never
 }
 
+// Address returns the forwarded port, as the far building dials it.
+func (l *Line) Address() string { return l.address }
+
 // CutAfter cuts the line once it has carried so many bytes since the last WantOneCrossing.
 func (l *Line) CutAfter(bytes int64) { l.cutAt.Store(bytes) }
 
@@ -30,8 +33,8 @@ func (l *Line) IsCut() bool {
 	return at > 0 && l.carried.Load() >= at
 }
 
-// forward listens on the router, and passes each connection on to an address in the near building.
-func forward(t *testing.T, router *lan.Host, to string) *Line {
+// Forward listens on the router, and passes each connection on to an address in the near building.
+func Forward(t *testing.T, router *lan.Host, to string) *Line {
 	l := &Line{address: net.JoinHostPort(router.Address.String(), "17411")}
 	listener, err := router.Listen("tcp", l.address)
 	if err != nil {

@@ -121,7 +121,7 @@ func New(t *testing.T) *Town {
 	b := town.join(near.Host("b"), true)
 	b.Start()
 
-	town.Line = forward(t, far.Host("router"), b.Address)
+	town.Line = Forward(t, far.Host("router"), b.Address)
 	for _, host := range far.Hosts[1:] {
 		machine := town.join(host, false, town.Line.address)
 		town.Screens = append(town.Screens, Screen{Host: host, Data: machine.Dir, Client: town.clientAt(machine, host)})

@@ -3,83 +3,35 @@ package computers
 import (
 	"fmt"
 	"path/filepath"
-	"strconv"
 	"strings"
 
-	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/plan/edit"
 )
 
-// An answer file contains an invitation and the answers for a computer's first start, so that many
-// computers can join without anybody typing a code. Adding computers in this way is called a
-// roll-out. An invitation's "places" are the number of computers that it admits.
+// An answer file contains an invitation and the answers for a computer's first start. A computer that
+// is installed with it joins by itself, so nobody types a code or waits at Management. This file
+// saves an answer file for one new or replacing computer, and says how to install with it.
+// add_rollout.go saves one for many computers.
 
-// SaveAnswerFile asks for an invitation for several machines, and for an answer file with it. The result
-// is FileSaved.
+// SaveAnswerFile asks for an invitation, and for an answer file with it. The result is FileSaved.
 type SaveAnswerFile struct {
 	Invite
 	MaxMachines int
+	IsForOne    bool // the file is for the computer that Invite names; otherwise each has its network name
 }
 
-// FileName returns the name of the answer file. It includes the name of the computer to be
-// replaced, if any, because a mix-up of two such files would remove the wrong computer.
+// FileName returns the name of the answer file. A file for one computer has that computer's name,
+// because a mix-up of two such files would misname a computer, or replace the wrong one.
 func (s SaveAnswerFile) FileName() string {
 	name := "okienko-answers-" + string(s.Role)
-	if s.Replaces != "" {
+	if s.IsForOne {
 		name += "-" + edit.Slug(s.Name)
 	}
 	return name + ".yaml"
-}
-
-// beginRollOut turns from the form for one computer to the answer file, and keeps the answers that
-// apply to it.
-func (m *Model) beginRollOut() {
-	if m.invite.isRequested { // a code is on its way
-		return
-	}
-	m.invite.copy = secondCopy{}
-	if m.invite.role == machines.Admin { // see roles
-		m.invite = newInvite()
-	}
-	m.show(rollingOut)
-}
-
-// rollOutPage asks for the role and number of the new computers. It also offers to withdraw the
-// answer files that are still valid.
-func (pb *pageBuilder) rollOutPage() {
-	pb.page.Title = phrase.T("admin.way_roll_out")
-	pb.page.Focus = roleID
-	pb.Body(phrase.T("admin.roll_out_how"))
-	pb.roleChoices()
-	pb.onlyField("places", phrase.T("admin.field_places")).Hint = phrase.T("admin.roll_out_secret")
-	pb.buttons(pb.backTo(overview), pb.restricted(pb.nextButton("admin.do_save_answers", "save", pb.saveAnswers), machines.InviteMachine{}))
-
-	// A web computer takes its file in another way, which the section Online explains.
-	if saved := pb.invite.answers; saved.path != "" && saved.role != machines.Web {
-		pb.installCommands(saved)
-	}
-
-	var places int
-	var cancels []office.Command
-	for _, invitation := range pb.openRollOuts() {
-		places += invitation.Places
-		cancels = append(cancels, machines.CancelInvitation{Invitation: invitation.ID})
-	}
-
-	if places > 0 {
-		withdraw := pb.Bind(page.Button("withdraw", phrase.T("admin.do_withdraw"), "cross"), func() {
-			pb.sendWithNotice(rollingOut, phrase.T("admin.line_withdrawn"), cancels...)
-		})
-		pb.page.Top = []page.Block{{
-			Kind: page.Note, ID: "open", Glyph: "key", Text: phrase.Plural("admin.roll_out_open", places),
-			Items: []screen.Item{pb.restricted(withdraw, machines.CancelInvitation{})},
-		}}
-	}
 }
 
 // savedAnswers is an answer file for computers of one role. Its path is empty until it is saved.
@@ -88,15 +40,74 @@ type savedAnswers struct {
 	path string
 }
 
-// installCommands shows how to install a computer with an answer file, on each system.
-func (pb *pageBuilder) installCommands(saved savedAnswers) {
+const saveAnswersID = "save_answers"
+
+// answerFileButton returns the button that saves the answer file for one computer.
+func (pb *pageBuilder) answerFileButton() screen.Item {
+	button := pb.Button(saveAnswersID, phrase.T("admin.do_save_answers"), pb.saveFileForOne)
+	return pb.restricted(button, machines.InviteMachine{})
+}
+
+// saveFileForOne checks the form and asks for the answer file, unless a file or a code is on its way.
+func (m *Model) saveFileForOne() {
+	if m.invite.isRequested {
+		return
+	}
+	if problem := m.oneComputerProblem(); problem != nil {
+		m.showProblem(problem)
+		return
+	}
+
+	m.invite.name = m.invitedName()
+	m.invite.copy = secondCopy{} // it may have been agreed to for another role
+	m.requestAnswerFile(SaveAnswerFile{Invite: m.invitation(m.invite.name), MaxMachines: 1, IsForOne: true})
+}
+
+func (m *Model) requestAnswerFile(request SaveAnswerFile) {
+	m.invite.isRequested = true
+	m.invite.answers = savedAnswers{role: request.Role}
+	m.requestAndWait(request)
+}
+
+// onAnswerFileSaved records where the file is. The page for one computer says that itself.
+func (m *Model) onAnswerFileSaved(path string) {
+	if m.invite.answers.role != "" { // the task that has asked for the file is still under way
+		m.invite.answers.path = path
+	}
+
+	if m.nav.Current() == inviting && m.invite.step() == inviteFileSaved {
+		m.nav.ClearNotice()
+	} else {
+		m.nav.Inform(phrase.T("admin.line_saved", "Path", path))
+	}
+}
+
+// answerFilePage says where the answer file for one computer is, and how to use it.
+func (pb *pageBuilder) answerFilePage() {
+	saved := pb.invite.answers
+	pb.page.Name = "answer-file"
+	pb.page.Title = phrase.T("admin.title_answers", "Name", pb.invite.name)
+	pb.page.Help = "rollout"
+	pb.page.Focus = nextID
+
+	pb.Add(page.Block{Kind: page.Note, ID: "saved", Glyph: "check", Text: phrase.T("admin.line_saved", "Path", saved.path)})
+	pb.installCommands(saved, "admin.answers_use")
+	pb.Body(phrase.T("admin.roll_out_secret"))
+
+	pb.escapeLeaves()
+	pb.buttons(pb.nextButton("admin.do_machines", "arrow-right", pb.leave))
+}
+
+// installCommands shows how to install a computer with an answer file, on each system. how is the
+// catalogue key of the text above the commands.
+func (pb *pageBuilder) installCommands(saved savedAnswers, how string) {
+	if saved.role == machines.Web { // it takes its file in another way, which the section Online explains
+		return
+	}
+
 	const windowsFolder = `C:\Setup`
 	file := filepath.Base(saved.path)
-	program := saved.role
-	if program == machines.Editor { // editors use the manager's program
-		program = machines.Admin
-	}
-	installer := fmt.Sprintf("okienko-%s-%s-x64.msi", program, pb.cfg.Build.Number)
+	installer := fmt.Sprintf("okienko-%s-%s-x64.msi", programOfRole(saved.role), pb.cfg.Build.Number)
 
 	var rows []page.Row
 	var buttons []screen.Item
@@ -109,36 +120,7 @@ func (pb *pageBuilder) installCommands(saved savedAnswers) {
 	add("Windows", fmt.Sprintf(`msiexec /i %s /qn ANSWERS=%s\%s`, installer, windowsFolder, file))
 	add("Linux", fmt.Sprintf("sudo install -D -m 600 %s /etc/okienko/answers.yaml", file))
 
-	pb.Body(phrase.T("admin.roll_out_use", "Folder", windowsFolder))
+	pb.Body(phrase.T(how, "Folder", windowsFolder))
 	pb.Add(page.Block{Kind: page.LabelValues, ID: "commands", Rows: rows})
 	pb.Actions("copy", buttons...)
-}
-
-// openRollOuts returns the invitations of answer files that still admit machines.
-func (f fleet) openRollOuts() (open []machines.Invitation) {
-	for _, i := range f.office.invitations {
-		if i.Places > 0 && i.Open(f.now) {
-			open = append(open, i)
-		}
-	}
-	return open
-}
-
-// saveAnswers validates the form and requests the answer file.
-func (m *Model) saveAnswers() {
-	places, err := strconv.Atoi(strings.TrimSpace(m.typed))
-	switch {
-	case m.invite.isRequested: // the file is being saved already
-	case m.invite.role == "":
-		m.warn("admin.line_no_role")
-	case m.lacksPurpose():
-		m.warn("screens.line_no_purpose")
-	case err != nil || places < 1 || places > machines.MaxPlaces:
-		m.reject("admin.line_places", "Most", strconv.Itoa(machines.MaxPlaces))
-	default:
-		m.invite.isRequested = true
-		m.invite.answers = savedAnswers{role: m.invite.role}
-		name := i18n.Localize(m.env.Lang, roleText(m.invite.role))
-		m.requestAndWait(SaveAnswerFile{Invite: m.invitation(name), MaxMachines: places})
-	}
 }

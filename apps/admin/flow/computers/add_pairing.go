@@ -5,16 +5,14 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/section"
-	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 	"okienko/office/machines"
-	"okienko/office/queue"
 )
 
-// Pairing follows the invitation form. The user enters the code on the new machine, and then
-// compares the digits on both screens. See [invite] for the order of the pages.
+// Pairing lets a new computer join by a short code. Somebody types the code on that computer, and the
+// manager then confirms that both screens show the same six digits. This file moves between the pages
+// as the office reports each step; [invite] lists them, and add_pairing_page.go draws them.
 
 // codeGracePeriod is how long an expired code stays on screen, since a machine may have started pairing
 // at the last second.
@@ -28,69 +26,6 @@ func (m *Model) onInvited(code Invited) {
 	}
 	m.show(showingCode)
 	m.invite.code = code
-}
-
-// codePage shows the code, and how to enter it on the new machine.
-func (pb *pageBuilder) codePage() {
-	pb.page.Title = phrase.T("admin.title_code", "Name", pb.invite.name)
-	pb.buttons(pb.Bind(page.Back(backID, phrase.T("admin.do_cancel"), "cross"), pb.cancelCode))
-	if pb.invite.role == machines.Web {
-		pb.webCode()
-		return
-	}
-
-	code := pb.invite.code
-	program := pb.invite.role
-	if program == machines.Editor { // editors use the manager's program
-		program = machines.Admin
-	}
-
-	pb.page.LeftShare = 0.66
-	if pb.invite.copy.rejoins != "" {
-		pb.Heading(phrase.T("holders.code_lead"))
-		pb.Body(phrase.T("holders.code_how"))
-	} else {
-		pb.Heading(phrase.T("admin.code_lead"))
-		how := "admin.code_how"
-		if program == machines.Admin { // the other programs begin at the field for the code
-			how = "admin.code_how_admin"
-		}
-		pb.Body(phrase.T(how, "Program", "Okienko – "+i18n.Localize(pb.env.Lang, phrase.T("welcome.program."+string(program)))))
-	}
-
-	pb.Add(page.Block{Kind: page.Code, ID: "code", Value: code.Code})
-	pb.SmallPrint(pb.invite.timeLeft(pb.now))
-	pb.Body(phrase.T("admin.code_then"))
-	if pb.invite.copy.isAgreed { // repeat what the computer will store: Enter may have answered that question unread
-		pb.Note(page.Info, phrase.T("holders.invite_keeper")).Glyph = "key"
-	}
-	if code.Address != "" {
-		pb.Body(phrase.T("admin.code_address", "Address", code.Address))
-	}
-
-	pb.UseRightColumn()
-	pb.SmallPrint(phrase.T("admin.code_picture"))
-	pb.Add(page.Block{Kind: page.Picture, Text: phrase.T("admin.code_picture"), Value: code.QR})
-	pb.buttons(pb.copyButton("copy", "admin.do_copy", code.Text, "admin.line_copied"))
-}
-
-// copyButton returns a button that puts text on the clipboard and shows a notice. label and notice
-// are catalogue keys.
-func (pb *pageBuilder) copyButton(id, label, text, notice string) screen.Item {
-	return pb.Bind(page.Button(id, phrase.T(label), "document"), func() {
-		pb.nav.Inform(phrase.T(notice))
-		pb.request(CopyToClipboard{Text: text})
-	})
-}
-
-// timeLeft describes how long the code stays valid.
-func (i invite) timeLeft(now queue.Moment) phrase.Text {
-	left := i.code.Expires.Since(now)
-	if left <= 0 {
-		return phrase.T("admin.code_over")
-	}
-
-	return phrase.Plural("admin.code_minutes", int((left+time.Minute-1)/time.Minute)) // rounded up
 }
 
 // expireCode returns to the invitation form when the code has expired.
@@ -139,23 +74,9 @@ func (m *Model) onJoinAbandoned() {
 	}
 }
 
-// comparePage asks whether the digits match. The office's security depends on this check.
-func (pb *pageBuilder) comparePage() {
-	pb.page.Title = phrase.T("admin.title_compare", "Name", pb.invite.name)
-	pb.Heading(phrase.T("admin.compare_lead"))
-	pb.Add(page.Block{Kind: page.Digits, ID: "digits", Value: phrase.GroupDigits(pb.invite.joinRequest.Digits)})
-	pb.Body(phrase.T("admin.compare_how"))
-	// The office cannot tell which program has used the code. A manager's computer may run any.
-	if role := pb.invite.role; role == machines.Desk || isPublic(string(role)) {
-		program := i18n.Localize(pb.env.Lang, roleText(role))
-		pb.Body(phrase.T("admin.compare_role", "Program", program))
-	}
-	pb.SmallPrint(phrase.T("admin.compare_from", "Address", pb.invite.joinRequest.Address))
-
-	pb.buttons( // neither is the default: Enter must not answer for the user
-		pb.Bind(page.Button("refuse", phrase.T("admin.do_differ"), "cross"), func() { pb.decide(false) }),
-		pb.Bind(page.Button(nextID, phrase.T("admin.do_same"), "check"), func() { pb.decide(true) }),
-	)
+// decision returns the manager's answer about the machine that waits to be admitted.
+func (i invite) decision(admit bool) DecideJoin {
+	return DecideJoin{Invitation: i.code.Invitation, Machine: i.joinRequest.Machine, Accept: admit}
 }
 
 // decide admits or refuses the waiting machine. Only the first answer counts.
@@ -181,27 +102,53 @@ func (m *Model) checkInvitation() {
 	isUsed := func(i machines.Invitation) bool { return i.ID == m.invite.code.Invitation && i.Machine != "" }
 	at := slices.IndexFunc(m.office.invitations, isUsed)
 	isPairing := m.nav.Current() == showingCode || m.nav.Current() == comparingDigits
-	if at < 0 || !isPairing {
-		return
+	if at >= 0 && isPairing {
+		m.onJoined(m.office.invitations[at].Machine)
 	}
+}
 
-	m.chosen = m.office.invitations[at].Machine
-	if m.invite.replaces != "" {
+// afterJoining says what follows once the invited machine has joined.
+type afterJoining int
+
+const (
+	thenAddNext        afterJoining = iota // an office that is being set up has more computers to add
+	thenWatchHandOver                      // the machine replaces another, which may have to stay on for a while
+	thenShowList                           // the task had one aim, a second copy of residents' contacts
+	thenReturnToSender                     // another section has sent the user here
+)
+
+func (i invite) afterJoining() afterJoining {
+	if i.replaces != "" {
+		return thenWatchHandOver
+	}
+	if i.returnTo != "" {
+		return thenReturnToSender
+	}
+	if i.isForCopy || i.copy.rejoins != "" {
+		return thenShowList
+	}
+	return thenAddNext
+}
+
+// onJoined selects the machine that has joined, and ends the task.
+func (m *Model) onJoined(id machines.ID) {
+	m.chosen = id
+	switch m.invite.afterJoining() {
+	case thenWatchHandOver:
 		m.show(machineReplaced)
-		return
-	}
-
-	// An office that is being set up has more computers to add. A task with another aim ends here.
-	done := m.invite
-	m.show(overview)
-	if done.returnTo == "" && !done.isForCopy && done.copy.rejoins == "" {
+		return // that page has its own welcome
+	case thenAddNext:
 		m.offerNextComputer()
+	case thenShowList:
+		m.show(overview)
+	case thenReturnToSender:
+		m.show(overview)
+		if m.env.NavItem == section.Computers { // otherwise the user has gone elsewhere meanwhile
+			m.request(section.Open{NavItem: m.invite.returnTo})
+		}
 	}
 
 	machine, _ := m.selected()
 	welcome := phrase.T("admin.welcome_lead", "Name", machine.Title())
 	m.nav.SetNotice(page.StatusLine{Text: welcome, Action: checkLink(machine.ID)})
-	if done.returnTo != "" && m.env.NavItem == section.Computers {
-		m.request(section.Open{NavItem: done.returnTo})
-	}
 }

@@ -20,7 +20,7 @@
 //     attention.
 //   - overview.go lists the computers, and details*.go show the selected computer. summary.go
 //     describes computers for other sections.
-//   - add_*.go add a computer. replace.go, rejoin.go and remove*.go replace or remove one.
+//   - add_*.go add a computer. replace*.go, rejoin.go and remove*.go replace or remove one.
 //   - check*.go check a computer's set-up, and remotecommands.go sends commands to its programs.
 //   - contacts_*.go make sure that two computers can store residents' contacts.
 //   - voters.go predicts which computers will vote. secrets*.go change the office's secrets.

@@ -69,6 +69,8 @@ type Invite struct {
 	Role       machines.Role
 	StoresData bool
 	StaysOn    bool
+
+	OutsideAddress string // where a display in another building reaches the office, as host:port
 }
 
 // Invited is the result of a successful Invite.

@@ -3,8 +3,6 @@ package computers
 import (
 	"slices"
 
-	"okienko/apps/admin/flow/section"
-	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/feature"
@@ -12,7 +10,9 @@ import (
 )
 
 // Replacing a computer is like adding one, except that the new computer takes its name and settings
-// from the old computer. The office then removes the old computer by itself.
+// from the old computer. The office then removes the old computer by itself. This file has the page
+// that begins a replacement, and replace_progress.go the page that follows it. A computer that "keeps"
+// is a member, which stores a copy of the office's data.
 
 func (f fleet) canReplace(machine machines.Machine) bool {
 	return f.office.level >= feature.ReplacingComputers && !f.isBeingReplaced(machine.ID)
@@ -22,8 +22,15 @@ func (f fleet) isBeingReplaced(id machines.ID) bool {
 	return slices.ContainsFunc(f.office.replacements, func(r machines.Replacement) bool { return r.Old == id })
 }
 
-func (m *Model) beginReplacing(machine machines.Machine) {
-	m.invite = invite{name: machine.Title(), role: machine.Role, staysOn: machine.StaysOn, replaces: machine.ID}
+// beginReplacing opens the page that replaces old. It proposes the outside address that old was added with.
+func (m *Model) beginReplacing(old machines.Machine) {
+	m.invite = invite{
+		name:     old.Title(),
+		role:     old.Role,
+		staysOn:  old.StaysOn,
+		far:      farAway{isChosen: old.OutsideAddress != "", address: old.OutsideAddress},
+		replaces: old.ID,
+	}
 	m.show(inviting)
 }
 
@@ -46,98 +53,24 @@ func (pb *pageBuilder) replacePage() {
 	pb.AddAll(webSettingsLossNote(pb.invite.role)...)
 
 	pb.Body(phrase.T("computers.replace_then"))
-	pb.AddAll(pb.leaveOnNote(pb.invite.replaces)...)
+	pb.AddAll(pb.leaveOnNote(old)...)
 	if pb.invite.replaces == pb.env.Self {
 		pb.Note(page.Warning, phrase.T("admin.remove_this_one"))
 	}
 	pb.SmallPrint(phrase.T("computers.replace_stolen"))
 
+	fileAdvice := phrase.T("technician.replace_far")
+	if old.Role == machines.Hall && !old.Keeps { // the successor of a member is a member, and cannot be far away
+		pb.farAwayQuestion()
+		pb.page.Focus = nextID // in the field, one stray key would overwrite the remembered address
+		fileAdvice = phrase.T("address.far_file")
+	}
+
 	pb.buttons(pb.backTo(overview))
-	if pb.office.level >= feature.ReplacingByAnswerFile && pb.invite.role != machines.Admin { // no file admits a manager's computer
-		pb.Body(phrase.T("technician.replace_far"))
-		pb.buttons(pb.Button(saveAnswersID, phrase.T("admin.do_save_answers"), pb.saveReplacingAnswers))
+	if pb.office.level >= feature.ReplacingByAnswerFile && old.Role != machines.Admin { // no file admits a manager's computer
+		pb.Body(fileAdvice)
+		pb.buttons(pb.answerFileButton())
 		pb.SmallPrint(phrase.T("admin.roll_out_secret"))
 	}
 	pb.buttons(pb.nextButton("admin.do_code", "arrow-right", pb.requestCode))
-}
-
-const saveAnswersID = "save_answers"
-
-func (m *Model) saveReplacingAnswers() {
-	if !m.invite.isRequested {
-		m.invite.isRequested = true
-		m.requestAndWait(SaveAnswerFile{Invite: m.invitation(m.invite.name), MaxMachines: 1})
-	}
-}
-
-// leaveOnNote asks to leave an old computer on if it keeps the office's data, which its successor may
-// have yet to copy. It is a warning only if unplugging that computer can stop the office.
-func (f fleet) leaveOnNote(id machines.ID) []page.Block {
-	old, _ := f.office.machine(id)
-	switch {
-	case !old.Keeps:
-		return nil
-	case f.stopsWithout(old):
-		return []page.Block{{Kind: page.Note, ID: "leave_on", Severity: page.Warning, Text: phrase.T("computers.replace_leave_on")}}
-	}
-	return []page.Block{{Kind: page.Body, ID: "leave_on", Text: phrase.T("computers.replace_hands_over")}}
-}
-
-// stopsWithout reports whether the office needs a computer's vote. While the computer's status is
-// unknown, it assumes so if the computer stays on.
-func (f fleet) stopsWithout(machine machines.Machine) bool {
-	c, isKnown := f.memberStatus(machine.ID)
-	if !isKnown {
-		return machine.StaysOn
-	}
-	return c.IsVoter && c.Reachable && f.health.TolerableFailures <= 0
-}
-
-// displayName marks the name of an old computer, to distinguish it from its successor, which has
-// the same name.
-func (f fleet) displayName(name string, isOld bool) string {
-	if !isOld {
-		return name
-	}
-	return i18n.Localize(f.env.Lang, phrase.T("computers.name_old", "Name", name))
-}
-
-// awaitedName returns the name of the one computer that must be switched on, if known.
-func (f fleet) awaitedName() string { return f.displayName(f.contact.Awaits, f.contact.AwaitsOld) }
-
-// replacedPage shows the progress of a replacement until the old computer can be unplugged.
-func (pb *pageBuilder) replacedPage() {
-	pb.page.Title = phrase.T("computers.title_replace", "Name", pb.invite.name)
-	pb.Heading(phrase.T("admin.welcome_lead", "Name", pb.invite.name))
-	pb.AddAll(pb.unplugAdvice(pb.invite.replaces)...)
-
-	pb.escapeLeaves()
-	if pb.invite.role != machines.Web {
-		pb.buttons(pb.nextButton("admin.do_machines", "arrow-right", pb.leave))
-		return
-	}
-	pb.Note(page.Warning, phrase.T("computers.web_settings_due")).ID = "web_settings"
-	pb.buttons(pb.nextButton("computers.do_web_settings", "arrow-right", func() {
-		pb.leave()
-		pb.request(section.Open{NavItem: section.Online, Item: "certificate"})
-	}))
-}
-
-// unplugAdvice says whether a computer that has been replaced can be unplugged, and what it still holds.
-func (f fleet) unplugAdvice(old machines.ID) []page.Block {
-	removed := slices.IndexFunc(f.office.machines, func(machine machines.Machine) bool { return machine.ID == old && !machine.Belongs() })
-	switch {
-	case f.isBeingReplaced(old):
-		text := phrase.T("computers.replace_welcome")
-		if c, _ := f.memberStatus(old); c.HasOnlyCopyOfKeys || c.HasOnlyCopyOfFiles {
-			text = phrase.T("copies.replacing")
-		}
-		return append([]page.Block{{Kind: page.Body, Text: text}}, f.leaveOnNote(old)...)
-	case removed >= 0:
-		return []page.Block{
-			{Kind: page.Note, ID: "unplug", Glyph: "check", Text: phrase.T("computers.replace_done")},
-			f.diskNote(f.office.machines[removed]),
-		}
-	}
-	return nil
 }

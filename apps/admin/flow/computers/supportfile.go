@@ -80,8 +80,5 @@ func (m *Model) onFileSaved(f FileSaved) {
 		return
 	}
 
-	if m.invite.answers.role != "" { // the page for a roll-out has asked for this file
-		m.invite.answers.path = f.Path
-	}
-	m.nav.Inform(phrase.T("admin.line_saved", "Path", f.Path))
+	m.onAnswerFileSaved(f.Path)
 }

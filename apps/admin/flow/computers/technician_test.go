@@ -145,7 +145,7 @@ func TestAnUpgradedOfficeReplacesByAFile(t *testing.T) {
 
 func TestAnAnswerFileNamesTheComputerThatItReplaces(t *testing.T) {
 	for replaces, want := range map[machines.ID]string{"": "okienko-answers-hall.yaml", "h": "okienko-answers-hall-filia-lazy.yaml"} {
-		if got := (SaveAnswerFile{Invite: Invite{Name: "Filia / Łazy", Role: machines.Hall, Replaces: replaces}}).FileName(); got != want {
+		if got := (SaveAnswerFile{Invite: Invite{Name: "Filia / Łazy", Role: machines.Hall, Replaces: replaces}, IsForOne: replaces != ""}).FileName(); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

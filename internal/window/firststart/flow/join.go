@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"okienko/internal/text/hostport"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/keycopy"
@@ -23,9 +24,6 @@ const (
 	addressID = "address"
 	officesID = "offices"
 )
-
-// memberPort is the default port for a typed address.
-const memberPort = "7411"
 
 // enterCodePage asks for the code and lists the discovered offices. Both are on one page, so that typing
 // a code and pressing Enter is usually enough.
@@ -125,6 +123,8 @@ func (m Model) onEnterCode(id string) (Model, []Intent) {
 		return m.warnAt(codeID, "welcome.line_no_code"), nil
 	case keycopy.Input(code).LooksLikeKey():
 		return m.onKeyTypedAsCode(code), nil
+	case m.addressProblem() != "":
+		return m.warnAt(addressID, m.addressProblem()), nil
 	case m.cfg.Belongs && !m.quarantine: // the machine has another office's data
 		return m.askToQuarantine(stepEnterCode), nil
 	}
@@ -151,10 +151,7 @@ func (m Model) startJoin(code string) (Model, []Intent) {
 
 // addresses returns the addresses to dial: the typed one, or else those of the selected office.
 func (m Model) addresses() []string {
-	if typed := strings.TrimSpace(m.fields[addressID]); typed != "" {
-		if _, _, err := net.SplitHostPort(typed); err != nil {
-			typed = net.JoinHostPort(strings.Trim(typed, "[]"), memberPort)
-		}
+	if typed, problem := hostport.Parse(m.fields[addressID]); problem.Empty() {
 		return []string{typed}
 	}
 	for _, o := range m.discovered {
@@ -163,6 +160,16 @@ func (m Model) addresses() []string {
 		}
 	}
 	return nil
+}
+
+// addressProblem returns the catalogue key of the reason why the typed address cannot be dialled, or
+// "" if it can or none is typed.
+func (m Model) addressProblem() string {
+	if m.field(addressID) == "" {
+		return ""
+	}
+	_, problem := hostport.Parse(m.field(addressID))
+	return problem.Key
 }
 
 func cancelButton() screen.Item {

@@ -38,11 +38,25 @@ func TestAComputerThatReachesNoOfficeSaysWhereItCalled(t *testing.T) {
 	}
 }
 
+func TestAnAddressThatCannotBeDialledStaysInTheForm(t *testing.T) {
+	p := begin(t, Config{Role: "hall"})
+	p.m = p.m.goTo(stepEnterCode)
+	p.write(codeID, "7kf2mqx4d")
+	p.write(addressID, "203.0.113.9:75000")
+	p.press(nextID)
+
+	p.on(stepEnterCode)
+	field, _ := p.m.Page().Block(addressID)
+	if field.Value != "203.0.113.9:75000" || field.Error.Key != "address.bad_port" {
+		t.Errorf("got %q with the error %q, want the typed address and its wrong port", field.Value, field.Error.Key)
+	}
+}
+
 func TestAWrongCodeAtTheOnlyOfficeBlamesNoOther(t *testing.T) {
 	p := begin(t, Config{Role: "desk"})
 	p.tell(Discovered{Offices: here.Offices[:1]})
 	got := p.failsToJoin("", "joining.wrong_code")
-	if !strings.Contains(got, "That is not the code.") || strings.Contains(got, "several offices") {
+	if !strings.Contains(got, "mistyped or no longer valid") || strings.Contains(got, "several offices") {
 		t.Errorf("got %q, want only that the code is wrong", got)
 	}
 }

@@ -87,6 +87,8 @@ func (m Model) onEnterRecoveryKey(id string) (Model, []Intent) {
 		return m.warn("rescue.line_key_short"), nil
 	case m.field(machineID) == "":
 		return m.warnAt(machineID, "welcome.line_no_machine"), nil
+	case m.addressProblem() != "":
+		return m.warnAt(addressID, m.addressProblem()), nil
 	case len(m.addresses()) == 0:
 		return m.warn("bykey.line_no_office"), nil
 	case m.cfg.Belongs && !m.quarantine:

@@ -128,6 +128,7 @@ func scenes() map[string]flow.Model {
 		"interrupted":      window(flow.Config{Role: "kiosk", WasJoining: true, Version: "0.3.540 (9beb424, 2026-11-20)"}, lesznowola),
 		"joined":           join(press("next"), flow.Joined{Name: "Biletomat przy wejściu", Role: "kiosk"}),
 		"wrong-code":       join(press("next"), flow.Failed{Reason: "joining.wrong_code"}),
+		"wrong-address":    join(write("address", "urzad.example.pl 17411"), press("next")),
 		"other-data":       window(flow.Config{Role: "kiosk", Belongs: true}, lesznowola, write("code", "7KF2MQX4D"), press("next")),
 		"no-office":        window(flow.Config{Role: "desk"}, write("code", "7KF2MQX4D"), press("next"), flow.Failed{Reason: "joining.nobody_there"}),
 		"nobody-there":     join(press("next"), flow.Failed{Reason: "joining.nobody_there"}),
