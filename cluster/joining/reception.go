@@ -12,6 +12,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"strings"
 	"sync"
 	"time"
 )
@@ -118,6 +119,11 @@ func (r *Reception) Show(invitation string, confirm func(context.Context, Waitin
 
 // ShowOffer is like Show, for an offer that lacks only its Code and Expires.
 func (r *Reception) ShowOffer(shown Offer) (Offer, error) {
+	ownPrefix := ""
+	if r.Relays != nil {
+		ownPrefix = string(symbols[r.Relays.Number()%len(symbols)])
+	}
+
 	r.mu.Lock()
 	defer r.mu.Unlock()
 
@@ -127,13 +133,13 @@ func (r *Reception) ShowOffer(shown Offer) (Offer, error) {
 	}
 
 	// A code's slot is its first two symbols, which the newcomer sends openly to say which code it
-	// means. Draw codes until one has a free slot.
+	// means. Draw codes until one has a free slot that belongs to this member.
 	for {
 		code, err := NewShortCode(rand.Reader)
 		if err != nil {
 			return Offer{}, err
 		}
-		if r.offers[code.Slot()] != nil {
+		if r.offers[code.Slot()] != nil || !strings.HasPrefix(code.Slot(), ownPrefix) {
 			continue
 		}
 

@@ -19,6 +19,10 @@ import (
 
 // Relays is what a [Reception] needs to relay a newcomer to the member that made its code.
 type Relays interface {
+	// Number returns a number that no other member has. It decides the first symbol of this member's
+	// codes, so that two members never have codes with the same slot.
+	Number() int
+
 	// Makers returns the other members that may have made a code.
 	Makers() []string
 
@@ -90,7 +94,7 @@ func (r *Reception) findMaker(ctx context.Context, request relayedRequest) maker
 	best := makerReply{err: Refuse(WrongCode, "", nil)}
 	for reply := range replies {
 		switch {
-		case best.err == nil && reply.err == nil: // two members have codes that begin alike
+		case best.err == nil && reply.err == nil: // possible only among more members than there are symbols
 			reply.conn.NetConn().Close()
 		case best.err != nil && (reply.err == nil || CodeOf(reply.err) != WrongCode):
 			best = reply

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"okienko/cluster"
+	"okienko/office"
 	"okienko/office/machines"
 )
 
@@ -16,6 +17,22 @@ import (
 
 // codeRelays implements joining.Relays.
 type codeRelays struct{ m *Member }
+
+// Number returns how many members have joined before this one. Removed members count too, so the
+// number does not change.
+func (r codeRelays) Number() (n int) {
+	r.m.fsm.withState(func(s *office.State) {
+		for _, entry := range s.Machines.Machines {
+			if string(entry.ID) == r.m.cfg.ID {
+				return
+			}
+			if entry.Keeps {
+				n++
+			}
+		}
+	})
+	return n
+}
 
 // Makers returns the other trusted members, since only those can invite. A member in a public place
 // gets none.

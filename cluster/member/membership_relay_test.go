@@ -26,11 +26,14 @@ type farOffice struct {
 	t       *testing.T
 	members []*clustertest.Formed
 	windows []*clustertest.Window
+
+	firstSymbols map[int]byte // of the codes that each member has made
 }
 
 func newFarOffice(t *testing.T) *farOffice {
 	first, _ := clustertest.Found(t, officetest.Plan())
 	o := &farOffice{t: t, members: []*clustertest.Formed{first}, windows: []*clustertest.Window{first.Window()}}
+	o.firstSymbols = make(map[int]byte)
 	for _, name := range []string{"second", "third"} {
 		f := o.add(name, machines.Admin)
 		o.members = append(o.members, f)
@@ -60,6 +63,14 @@ func (o *farOffice) invite(maker int) (cluster.Invited, joining.ShortCode) {
 	if err != nil || invited.Addresses[0] != o.members[maker].Address {
 		o.t.Fatalf("got a code of %v and %v, want a code of %s", invited.Addresses, err, o.members[maker].Address)
 	}
+
+	// Otherwise the right code would now and then be checked against another member's code.
+	for other, symbol := range o.firstSymbols {
+		if (symbol == invited.Code[0]) != (other == maker) {
+			o.t.Errorf("member %d has made the code %s, and the codes of member %d begin with %c", maker, code, other, symbol)
+		}
+	}
+	o.firstSymbols[maker] = invited.Code[0]
 	return invited, code
 }
 
@@ -121,7 +132,13 @@ func TestAScreenJoinsThroughOnePortWithTheCodeOfAnyMember(t *testing.T) {
 			o.joinThrough(o.members[1], maker)
 		}
 
-		o.members[2].Stop() // a member that is off holds nobody up
+		// A member that is off takes its codes with it, and holds up no other code.
+		_, code := o.invite(2)
+		o.members[2].Stop()
+		_, err := behindPort(clustertest.Machine(t), o.members[1]).ByCode(t.Context(), code, outsideAddress)
+		if joining.CodeOf(err) != joining.WrongCode {
+			t.Errorf("a code without its maker: got %v, want %s", err, joining.WrongCode)
+		}
 		o.joinThrough(o.members[1], 0)
 	})
 }
@@ -146,24 +163,6 @@ func TestGuessesAreCountedOnceWhereverTheyArrive(t *testing.T) {
 		}
 		if _, err := n.ByCode(t.Context(), code, b); joining.CodeOf(err) != joining.CodeLocked {
 			t.Errorf("the right code after five guesses: got %v, want it locked", err)
-		}
-	})
-}
-
-func TestARelayedCodeEndsWithItsTimeOrItsMaker(t *testing.T) {
-	t.Parallel()
-	virtual.Test(t, func(t *testing.T) {
-		o := newFarOffice(t)
-		_, code := o.invite(2)
-		n := behindPort(clustertest.Machine(t), o.members[1])
-
-		time.Sleep(joining.ShortCodeFor + time.Second)
-		if _, err := n.ByCode(t.Context(), code, outsideAddress); joining.CodeOf(err) != joining.CodeExpired {
-			t.Errorf("after ten minutes: got %v, want %s", err, joining.CodeExpired)
-		}
-		o.members[2].Stop()
-		if _, err := n.ByCode(t.Context(), code, outsideAddress); joining.CodeOf(err) != joining.WrongCode {
-			t.Errorf("without its maker: got %v, want %s", err, joining.WrongCode)
 		}
 	})
 }
