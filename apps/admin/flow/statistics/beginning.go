@@ -101,10 +101,9 @@ func (pb *pageBuilder) saveBeginning() {
 	}
 }
 
-// sendBeginning sends the command, which is also the job that [Model.onBeginningSaved] gets.
 func (pb *pageBuilder) sendBeginning(date string) {
 	command := history.BeginStatistics{Date: date}
-	pb.intents = pb.nav.Send(command, command)
+	pb.intents = pb.nav.Send(job{beginning: &command}, command)
 }
 
 func (m Model) onBeginningSaved(saved history.BeginStatistics) Model {

@@ -80,7 +80,7 @@ func (m Model) save(f page.FileChosen) (Model, []Intent) {
 
 // record puts an export into the audit trail, and holds its intent back until that has succeeded.
 func (m Model) record(e export, intent Intent) (Model, []Intent) {
-	sends := m.nav.Send(intent, exportRecord(m.shown.Queries[e.report]))
+	sends := m.nav.Send(job{export: intent}, exportRecord(m.shown.Queries[e.report]))
 	return m, sends
 }
 

@@ -26,8 +26,8 @@ type Intent = any
 // page. The reply clears isCounting and either replaces shown or sets failure. An export that is
 // asked for meanwhile waits in pendingExport.
 type Model struct {
-	nav nav.State[string, Intent] // its job is an export's intent that waits for the audit trail, or a new beginning
-	env section.Env               // as of the present call
+	nav nav.State[string, job]
+	env section.Env // as of the present call
 
 	plan         *plan.Plan
 	names        map[string]plan.Names // of departments and services, by nameKey
@@ -63,7 +63,7 @@ const name = "statistics"
 // New returns the initial model.
 func New() Model {
 	m := Model{
-		nav:  nav.New[string, Intent](name, "figures"),
+		nav:  nav.New[string, job](name, "figures"),
 		plan: &plan.Plan{},
 		by:   stats.ByService,
 	}
@@ -83,10 +83,10 @@ func Update(m Model, msg any, w section.Env) (Model, []Intent) {
 
 	outcome, _ := m.nav.Update(msg)
 	if outcome != nil && outcome.Done {
-		if saved, isBeginning := outcome.Job.(history.BeginStatistics); isBeginning {
-			return m.onBeginningSaved(saved), nil
+		if saved := outcome.Job.beginning; saved != nil {
+			return m.onBeginningSaved(*saved), nil
 		}
-		return m, []Intent{outcome.Job} // the export is recorded, and may go ahead
+		return m, []Intent{outcome.Job.export}
 	}
 
 	switch msg := msg.(type) {
@@ -199,3 +199,9 @@ func (m Model) openingMonth() period {
 func (m Model) localize(t phrase.Text) string { return i18n.Localize(m.env.Lang, t) }
 
 func (m Model) officeName() phrase.Text { return phrase.Literal(m.plan.Name.In(m.env.Lang)) }
+
+// job is what the page does once the office has accepted its command. Only one field is set.
+type job struct {
+	export    Intent                   // goes ahead, now that it is recorded
+	beginning *history.BeginStatistics // is confirmed on the page
+}
