@@ -31,6 +31,7 @@ const (
 	damagedFile     failure = "convert.damaged"
 	noSubtitles     failure = "convert.no_subtitles"
 	phonePicture    failure = "convert.phone_picture"
+	needsFFmpeg     failure = "convert.picture_no_ffmpeg"
 	damagedPicture  failure = "convert.damaged_picture"
 	unusualCMYK     failure = "convert.unusual_cmyk"
 	lockedPDF       failure = "convert.locked_pdf"

@@ -21,9 +21,12 @@ func decodeHEIF(ctx context.Context, data []byte) (image.Image, error) {
 	file := indexHEIF(data)
 	main := file.item(file.primary)
 	picture, err := file.decode(ctx, main, main)
-	if errors.Is(err, media.ErrTooManyPixels) {
+	switch {
+	case errors.Is(err, media.ErrTooManyPixels):
 		return nil, err
-	} else if err != nil {
+	case errors.Is(err, media.ErrNoFFmpeg):
+		return nil, withAdvice(err, needsFFmpeg)
+	case err != nil:
 		return nil, withAdvice(err, phonePicture)
 	}
 

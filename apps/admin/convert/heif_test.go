@@ -65,7 +65,7 @@ func TestATelephonesPhotographIsJoinedAndTurned(t *testing.T) {
 	refused(t, err, "torn.heic", phonePicture)
 	t.Setenv("PATH", t.TempDir())
 	_, err = Import(t.Context(), save(t, "a.heic", data), time.UTC, nil)
-	refused(t, err, "a.heic", phonePicture)
+	refused(t, err, "a.heic", needsFFmpeg)
 }
 
 func TestAnAVIFPictureIsRead(t *testing.T) {

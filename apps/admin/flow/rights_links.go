@@ -32,6 +32,7 @@ var links = map[link]func(Model) bool{
 	{section.NextWeek, "target"}:     Model.editsServices,
 	{section.Hours, "part week"}:     Model.editsHours,
 	{section.Hours, "part holidays"}: Model.editsHours,
+	{section.Content, "plays"}:       Model.managesScreens,
 	{"", "show_computers"}:           Model.needsComputers,
 	{"", "show_online"}:              Model.managesComputers,
 }

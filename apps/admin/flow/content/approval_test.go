@@ -105,8 +105,7 @@ func TestTheManagerLetsOnlyOutagesSkipApproval(t *testing.T) {
 	everywhere := func(k signage.Kind) {
 		begin(w, k)
 		w.Type("title", string(k))
-		w.Press("part_when")
-		w.Pick("audience", "all")
+		w.TickScreens("all")
 	}
 	everywhere(signage.Outage)
 	w.WantText("Ma zatwierdzić: Centrum Sportu.")

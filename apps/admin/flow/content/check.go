@@ -132,12 +132,20 @@ func (pb *editorPages) promptNote() {
 	pb.Warning(prompt.text, fix, keep)
 }
 
-// answerButton returns a button that changes the edited item, and then goes on publishing it.
+// answerButton returns a button that changes the edited item, and then goes on publishing it. If it
+// has changed the slide, the user first sees the new preview.
 func (pb *editorPages) answerButton(id string, label phrase.Text, change func()) screen.Item {
+	ed := pb.editor
 	return pb.Button(id, label, func() {
+		seen := cloneEdition(&ed.buffer.Edition)
 		change()
-		pb.editor.markChanged()
-		pb.saver.save(pb.editor.furthestPhase())
+		ed.markChanged()
+
+		if sameContent(&seen, &ed.buffer.Edition) {
+			pb.saver.save(ed.furthestPhase())
+		} else {
+			pb.saver.saveAfterPreview(ed.furthestPhase())
+		}
 	})
 }
 

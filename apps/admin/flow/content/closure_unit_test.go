@@ -53,7 +53,7 @@ func TestAClosureThatNoEntryCanHoldRemainsANotice(t *testing.T) {
 		"her own title": func(w *window) { w.Type("title", "Remont") },
 		"a long text":   func(w *window) { w.Type("text", strings.Repeat("Remont. ", 20)) },
 		"overnight":     func(w *window) { w.Type("at", "26.11 14:00 - 27.11 10:00") },
-		"one screen":    func(w *window) { w.Press("part_when"); w.Pick("audience", "screen:library") },
+		"one screen":    func(w *window) { w.TickScreens("screen:library") },
 	} {
 		w := as(t, contenttest.Editor)
 		w.Press("closed_today")

@@ -169,8 +169,9 @@ func BenchmarkChoosingACampaign(b *testing.B) {
 		edition.Schedule.Parts = []signage.DayPart{{From: calendar.TimeOfDay(i % 8 * 60), To: 18 * 60}}
 		w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(strconv.Itoa(i))}, Edition: edition, Phase: signage.Published})
 	}
-	w.Press("tab_content", "new", "part_when")
-	w.Pick("audience", "all")
+	w.Press("tab_content", "new")
+	w.Type("title", "Ferie")
+	w.TickScreens("all")
 	w.Press("part_more")
 	for b.Loop() {
 		w.ChooseImportance("alone")
@@ -275,8 +276,7 @@ func TestAnEventKeepsItsEndAndTheListSaysWhenAllAreOver(t *testing.T) {
 	begin(w, signage.Events)
 	w.Type("title", "Wkrótce")
 	w.Type("event_lines", "12.12 9:00 - 14.12 16:00 Jarmark")
-	w.Press("part_when")
-	w.Pick("audience", "all")
+	w.TickScreens("all")
 	w.Press("publish")
 	equal(t, "end", w.Item("Wkrótce").Live.Content.Data.Events[0].Until, at(12, 14, 16))
 	w.Advance(30 * 24 * time.Hour)
@@ -285,8 +285,9 @@ func TestAnEventKeepsItsEndAndTheListSaysWhenAllAreOver(t *testing.T) {
 
 func TestOtherUnitsScreensNeedApproval(t *testing.T) {
 	w := as(t, contenttest.Editor)
-	w.Press("new", "part_when")
-	w.Pick("audience", "screen:pool")
+	w.Press("new")
+	w.Type("title", "Ferie")
+	w.TickScreens("screen:pool")
 	w.WantText("Na 3 ekranach: Foyer, Biblioteka, Pływalnia.")
 	equal(t, "publish everywhere, here", []bool{w.HasControl("publish"), w.HasControl("publish_here")}, []bool{false, true})
 }

@@ -37,10 +37,9 @@ func TestAStoredDraftKeepsWhatWasSaidAboutItsEnd(t *testing.T) {
 		w.Restart()
 		w.SignIn(contenttest.Editor)
 		w.Edit("Brak wody")
-		equal(t, "opened at the tab that has replaced its own", w.HasControl("repeat"), true)
+		equal(t, "opened at the tab that has replaced its own", w.HasControl("audience"), true)
 
 		w.EndAnswer = ""
-		w.Press("part_content")
 		w.Type("at", "26.11")
 		w.Press("publish")
 		e := w.Item("Brak wody").Live

@@ -33,11 +33,8 @@ func (ds *draftStore) convertOld() {
 // convertedDraft returns a draft with today's places. A draft of this release stays as it is.
 func (ov *officeView) convertedDraft(old EditBuffer) EditBuffer {
 	w := old.clone()
-	switch w.Tab {
-	case "":
+	if w.Tab == "" || w.Tab == "where" { // the second had the choice of screens
 		w.Tab = contentTab
-	case "where":
-		w.Tab = whenTab
 	}
 
 	// The first and the last day of showing have been on several tabs.

@@ -106,8 +106,8 @@ func (pb *editorPages) tabForm() {
 	}
 }
 
-// sideColumn adds the warnings and the preview. On the first tab it also has the controls that change
-// how the slide looks, and those for which the form has no room on a laptop.
+// sideColumn adds the warnings and the preview. On the first tab it also has the choice of screens,
+// the controls that change how the slide looks, and those for which the form has no room on a laptop.
 func (pb *editorPages) sideColumn() {
 	w, c := pb.editor.buffer, &pb.editor.buffer.Edition.Content
 	pb.promptNote()
@@ -119,6 +119,10 @@ func (pb *editorPages) sideColumn() {
 	}
 	pb.urgentReachNote()
 	pb.newDateCheckbox()
+	if w.Tab == contentTab {
+		pb.audienceChoice()
+		pb.cropChoice()
+	}
 	pb.pane.previewColumn(w.item())
 	if w.Tab != contentTab {
 		return
@@ -127,7 +131,6 @@ func (pb *editorPages) sideColumn() {
 	if listsPictures(c) && !isPictorial(c.Kind) {
 		pb.rowPages.rows(pb.rowPages.media())
 	}
-	pb.cropChoice()
 	pb.styleChoice()
 	if hasCommonForm(c.Kind) {
 		pb.soleDescription()

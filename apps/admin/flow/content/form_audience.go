@@ -21,7 +21,10 @@ func (pb *editorPages) audienceChoice() {
 			return pb.office.screenName(screen), pb.office.screenDetail(screen)
 		},
 	}
-	pb.dropDown("audience", chooser.Options(a, pb.editor.markChanged)).MultiSelect = true
+	b := pb.dropDown("audience", chooser.Options(a, pb.editor.markChanged))
+	b.MultiSelect = true
+	b.HalfWidth = offersCropping(&pb.editor.buffer.Edition.Content) // that choice is beside it
+	b.HidesLabel = pb.editor.buffer.Edition.Content.Closes          // below a closure's warning, the column would scroll on a laptop
 }
 
 // screenDetail returns a screen's unit, or says that the screen shows only the queue.

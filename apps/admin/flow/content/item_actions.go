@@ -3,6 +3,7 @@ package content
 import (
 	"slices"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -42,6 +43,9 @@ func (pb *itemPages) itemActions(item signage.Item) (all []screen.Item) {
 	ref := item.Ref()
 
 	all = append(all, pb.button("why", func() { pb.playlist.openWhy(item) }))
+	if wasEverPublished := item.Switched != 0; wasEverPublished && !pb.office.env.IsEditorComputer { // such a computer gets no plays
+		all = append(all, pb.Button("plays", phrase.T("screens.page.plays"), func() { pb.out.request(section.OpenPlays(item.ID)) }))
+	}
 	all = append(all, pb.copyActions(item)...)
 	if pb.approval.isUpForDecision(item) {
 		all = append(all, pb.withdrawal(item)...) // other items have it among their buttons

@@ -3,6 +3,7 @@ package content_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"okienko/apps/admin/flow/content/contenttest"
 	"okienko/internal/status/feed"
@@ -77,4 +78,35 @@ func TestAShownItemThatWaitsOnlyForOthersCanBeTakenDown(t *testing.T) {
 	equal(t, "it can be returned to its own author", w.HasControl("return"), false)
 	w.Press("withdraw")
 	equal(t, "the foyer", w.ShownTitle("foyer"), "")
+}
+
+func TestAnItemLeadsToItsOwnPlays(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	publish(w, "Bal")
+	publish(w, "Koncert")
+	w.Advance(time.Minute) // so that no draft is left on the disk
+	played := func(title string, counts ...signage.Count) signage.Record {
+		return signage.Record{Edition: signage.EditionID{Item: w.Item(title).ID, Unit: "gok", Label: title}, Counts: counts}
+	}
+	w.State.Signage.Plays = []signage.Record{
+		played("Bal", signage.Count{Period: "2026-11-23", Screen: "library", Tally: signage.Tally{Times: 5}}),
+		played("Koncert",
+			signage.Count{Period: "2026-09", Screen: "foyer", Tally: signage.Tally{Times: 30}},
+			signage.Count{Period: "2026-11-23", Screen: "foyer", Tally: signage.Tally{Times: 4}}),
+	}
+	w.Restart()
+
+	w.SignIn(contenttest.Author)
+	w.Pick("items", "Koncert")
+	equal(t, "offered to somebody who may not open the report", w.HasControl("plays"), false)
+
+	w.SignIn(contenttest.Editor)
+	w.Pick("items", "Koncert")
+	w.Press("plays")
+	rows := rowsIn(w, "table")
+	equal(t, "subject, first day and rows", []any{w.Model.Page().Subtitle.Literal, fieldValue(w, "from"), len(rows)}, []any{"Koncert", "1.09.2026", 2})
+	equal(t, "screen and plays", []string{rows[1].Text.Literal, rows[1].Cells[0].Text.Literal}, []string{"Foyer", "34"})
+
+	w.Press("back", "plays")
+	equal(t, "the report of all items", namesIn(w, "table")[1:], []string{"Bal", "Koncert"})
 }

@@ -96,6 +96,7 @@ func (ps *parts) buildPage() *pageBuilder {
 		pageNewDate:      pages.form.newDatePage,
 		pageWeb:          pages.items.webPage,
 		pageDescribe:     pages.form.describePage,
+		pagePoster:       pages.form.posterPage,
 	}
 	build := builders[ps.route.current()]
 	build()
@@ -127,6 +128,8 @@ func (ps *parts) title(p pageID) phrase.Text {
 		return phrase.T(webLabel)
 	case pageDescribe:
 		return phrase.T("onweb.describe.title")
+	case pagePoster:
+		return phrase.T("editor.poster.title")
 	case pageSource:
 		return phrase.T("screens.page.source_form")
 	case pageRow:

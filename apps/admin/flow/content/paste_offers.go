@@ -7,6 +7,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
+	"okienko/office/signage"
 )
 
 // After a text has been pasted, the form offers what only the user can decide: whether its first line
@@ -93,9 +94,13 @@ func (pb *editorPages) suggestionOffer(p pasteRecord) []screen.Item {
 	period, isSole := solePeriod(ed.namedDates())
 	takesPeriod := isSole && !ed.buffer.hasDate() && period.End >= ed.buffer.Edition.Schedule.Until
 
-	label := phrase.T("pasted.look." + string(suggestion.Kind))
+	look := string(suggestion.Kind)
+	if suggestion.Topic == signage.Road { // roadworks have the look of an outage, but nobody calls them one
+		look = "road"
+	}
+	label := phrase.T("pasted.look." + look)
 	if takesPeriod {
-		label = phrase.T("pasted.dated."+string(suggestion.Kind), "When", pb.office.typedPeriod(ed.eventOf(period)))
+		label = phrase.T("pasted.dated."+look, "When", pb.office.typedPeriod(ed.eventOf(period)))
 	}
 	return pb.fields.offer("pasted_look", label, p, func() {
 		ed.takeSuggestedKind(suggestion)

@@ -47,11 +47,16 @@ func hasPhotoShape(m signage.Media) bool {
 	return m.Width >= minWidth && photo.IsUsualRatio(float64(m.Width)/float64(m.Height))
 }
 
-// cropChoice asks whether a notice's picture fills its area. A picture behind the text always does.
+// offersCropping reports whether content has a picture beside its words. A picture behind the text
+// always fills its area.
+func offersCropping(c *signage.Content) bool {
+	return c.Kind == signage.Notice && len(c.Media) > 0 && c.Style != signage.Photographic
+}
+
+// cropChoice asks whether a notice's picture fills its area.
 func (pb *editorPages) cropChoice() {
 	c := &pb.editor.buffer.Edition.Content
-	hasPictureBesideWords := c.Kind == signage.Notice && len(c.Media) > 0 && c.Style != signage.Photographic
-	if !hasPictureBesideWords {
+	if !offersCropping(c) {
 		return
 	}
 
@@ -62,5 +67,6 @@ func (pb *editorPages) cropChoice() {
 		return phrase.T("editor.crop.whole")
 	}
 	options := pb.editor.bufferOptions(c.Cropped, func(on bool) { c.Cropped = on }, name, true, false)
-	pb.Choice("crop", "editor.field.crop", options).HidesLabel = true
+	b := pb.Choice("crop", "editor.field.crop", options)
+	b.HalfWidth = true
 }

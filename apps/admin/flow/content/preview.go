@@ -54,7 +54,7 @@ func (p *preview) reset() {
 // previewedItem returns the item that the page shows a picture of.
 func (pv *previewer) previewedItem() (signage.Item, bool) {
 	switch pv.route.current() {
-	case pageEdit, pageRow, pageEnd, pageDescribe:
+	case pageEdit, pageRow, pageEnd, pageDescribe, pagePoster:
 		return pv.editor.buffer.item(), true
 	case pageList:
 		c, found := pv.list.selected()

@@ -106,7 +106,8 @@ func TestWarningsStandAboveAllShapes(t *testing.T) {
 	w.Press("new")
 	w.Type("title", "Ferie")
 	w.Send(content.PreviewDrawn{Tag: w.Draws[len(w.Draws)-1].Tag + 1, Image: image.Black, Problems: []content.LegibilityProblem{{Screen: "library", Text: phrase.Literal("Za długi.")}}})
-	equal(t, "first", w.Model.Page().Right[0].Kind, page.Note)
+	right := w.Model.Page().Right
+	equal(t, "below the choice of screens", []any{right[1].Kind, right[2].ID}, []any{page.Note, "preview"})
 	equal(t, "shapes", namesIn(w, "preview"), []string{"Foyer", "Biblioteka"})
 }
 

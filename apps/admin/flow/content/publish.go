@@ -42,6 +42,7 @@ const (
 	stepRemovePESEL                  // it contains a person's identification number
 	stepFixFault                     // it breaks a rule, or lacks something
 	stepEncoding                     // its source cannot be read until an encoding is chosen
+	stepPosterText                   // a new upright poster has no words to stand beside it
 	stepPrompt                       // its text and its settings seem to disagree
 	stepSendClosure                  // it is sent as an entry of the calendar, and not as an item
 	stepChooseEnd                    // nobody has said until when it is shown
@@ -75,6 +76,8 @@ func (sv *saver) nextStep(phase signage.Phase) saveStep {
 		return stepSend
 	case ed.awaitsEncoding():
 		return stepEncoding
+	case ed.mustAskForPosterText():
+		return stepPosterText
 	case ed.duePrompt() != "":
 		return stepPrompt
 	case isClosure && phase == signage.Published:
@@ -110,6 +113,8 @@ func (sv *saver) save(phase signage.Phase) {
 		sv.showFault(sv.editor.faultFor(phase))
 	case stepEncoding:
 		sv.stopAtEncoding()
+	case stepPosterText:
+		sv.askForPosterText()
 	case stepPrompt:
 		sv.stopAtPrompt()
 	case stepSendClosure:
@@ -128,6 +133,18 @@ func (sv *saver) save(phase signage.Phase) {
 		sv.sendAsCopy(stored)
 	case stepSend:
 		sv.sendBuffer(phase, stored)
+	}
+}
+
+// saveAfterPreview is like save for an item whose slide the user has not seen yet. The pages that ask
+// questions show the preview too, so it stops only at a step that shows none.
+func (sv *saver) saveAfterPreview(phase signage.Phase) {
+	switch sv.nextStep(phase) {
+	case stepSend, stepSendCopy, stepSendClosure, stepTranslations:
+		sv.route.open(pageEdit)
+		sv.route.nav.Warn(phrase.T("editor.line_new_preview", "Key", mainKey))
+	default:
+		sv.save(phase)
 	}
 }
 

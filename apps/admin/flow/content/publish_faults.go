@@ -75,7 +75,7 @@ func (w EditBuffer) placeOfFault(fault string) (tab editorTab, control string, f
 	case "data", "top_line", "first_row":
 		return contentTab, "", true
 	case "audience":
-		return whenTab, "audience", true
+		return contentTab, "audience", true
 	case "until", "ended":
 		return w.showingTab(), "until", true
 	case "every_weeks":

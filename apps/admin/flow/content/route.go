@@ -29,6 +29,7 @@ const (
 	pageNewDate      pageID = "new_date"
 	pageWeb          pageID = "web"
 	pageDescribe     pageID = "describe"
+	pagePoster       pageID = "poster"
 )
 
 // route is the stack of open pages, with the state that lasts only until another page opens.

@@ -104,8 +104,9 @@ func TestAnEditorIsToldWhoCanMakeRoomBesideTheQueue(t *testing.T) {
 
 func TestTickingAScreenUnticksItsUnit(t *testing.T) {
 	w := as(t, contenttest.Editor)
-	w.Press("new", "part_when")
-	w.Pick("audience", "screen:library")
+	w.Press("new")
+	w.Type("title", "Ferie")
+	w.TickScreens("screen:library")
 	w.WantText("Na 1 ekranie: Biblioteka.")
 }
 

@@ -56,8 +56,7 @@ func TestWhoeverNeedsApprovalCanSayThatAnOutageHolds(t *testing.T) {
 		w := asking(t, who)
 		begin(w, signage.Outage)
 		w.Type("title", "Objazd")
-		w.Press("part_when")
-		w.Pick("audience", "Centrum Sportu")
+		w.TickScreens("Centrum Sportu")
 		w.Press(button, "end_none")
 		w.ApplyCommand(signage.ApproveItem{Ref: w.Item("Objazd").Ref()})
 		for range 2 {

@@ -15,9 +15,9 @@ import (
 // When the user publishes an item that needs an end and has none, a page asks until when it is
 // shown. It offers the dates that the text names, and a day, a week or a month.
 //
-// An answer's button sets the end and at once publishes the item, or submits it if the user may not
-// publish. The user may instead type a date and press the main button. An item that hides all others
-// (HidesOthers) is not offered "no end".
+// An answer's button sets the end and goes on to publish the item, or to submit it if the user may
+// not publish. The user may instead type a date and press the main button. An item that hides all
+// others (HidesOthers) is not offered "no end".
 
 // askForEnd opens that page. If it is open already, it says that the answer is missing.
 func (sv *saver) askForEnd() {

@@ -22,10 +22,9 @@ import (
 
 var weekdays = []time.Weekday{time.Monday, time.Tuesday, time.Wednesday, time.Thursday, time.Friday, time.Saturday, time.Sunday}
 
-// whenForm builds the tab that says where and when the item is shown.
+// whenForm builds the tab that says when the item is shown, and whether it goes to the web.
 func (pb *editorPages) whenForm() {
 	when := &pb.editor.buffer.Edition.Schedule
-	pb.audienceChoice()
 	pb.webChoice()
 	if isOneWarning(&pb.editor.buffer.Edition.Content) { // its own times are on the first tab, and usually suffice
 		pb.fields.showFields()

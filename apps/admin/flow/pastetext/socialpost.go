@@ -25,6 +25,11 @@ var (
 	// lastTags captures the hashtags that end a text.
 	lastTags = regexp.MustCompile(`(?:^|\s)((?:#\pL[\pL\d_]*[, ]*)+)$`)
 
+	// lastButtons matches the buttons that are copied from below a post, at the end of a text. They
+	// begin with "Lubię to!" (Like), on a line of their own or after a hashtag.
+	lastButtons = regexp.MustCompile(`(?:\n|(#[\pL\d_]+) )\s*(?:Lubię to!|Like|Подобається)` +
+		`(?:[\s·]+(?:Komentarz|Skomentuj|Udostępnij|Odpowiedz|Wyślij|Comment|Share|Reply|Send|Коментувати|Поширити))*$`)
+
 	// leadsToTags matches the words that make hashtags a part of their sentence, such as "akcji".
 	leadsToTags = regexp.MustCompile(`(?i)(?::|(?:tag|oznacz|akcj|kampani|hasł)\pL*)$`)
 
@@ -37,6 +42,11 @@ func cutPostFrame(text string) (opening, notice, tags string) {
 	opening = postOpening.FindString(text)
 	notice, tags = cutTags(text[len(opening):])
 	return strings.TrimSpace(opening), notice, tags
+}
+
+// withoutButtons returns a post without the buttons that were copied from below it.
+func withoutButtons(text string) string {
+	return strings.TrimSpace(lastButtons.ReplaceAllString(text, "$1"))
 }
 
 // cutTags cuts the closing hashtags off a text. It leaves hashtags that are words of a sentence:
@@ -59,14 +69,15 @@ func cutTags(text string) (notice, tags string) {
 	return notice, tags
 }
 
-// WithoutPostBoilerplate returns a text without a post's greeting and closing hashtags, and reports
-// whether it had any.
+// WithoutPostBoilerplate returns a text without a post's greeting, its closing hashtags and the
+// buttons below them, and reports whether it had any.
 func WithoutPostBoilerplate(text string) (notice string, found bool) {
-	opening, notice, tags := cutPostFrame(text)
+	post := withoutButtons(text)
+	opening, notice, tags := cutPostFrame(post)
 	if opening != "" && !opensWithAddress.MatchString(notice) {
 		notice = capitalised(notice)
 	}
-	return notice, opening != "" || tags != ""
+	return notice, opening != "" || tags != "" || post != strings.TrimSpace(text)
 }
 
 // opensWithAddress matches a text that begins with a web or mail address, which must not be

@@ -61,6 +61,9 @@ func TestAPostsGreetingAndHashtagsAreItsFrame(t *testing.T) {
 	for _, tags := range []string{" #biblioteka", " #biblioteka #czytamy", "\n#GOK #ferie2027", " #a_b#czytamy", " #książki, #nowości"} {
 		checkFrame(t, notice+tags, want)
 	}
+	for _, ending := range []string{" #gok #bal\nLubię to!", " #gok Lubię to! Komentarz Udostępnij", "\nLubię to!\nSkomentuj\nUdostępnij"} {
+		checkFrame(t, notice+ending, want)
+	}
 	checkFrame(t, "Bal karnawałowy #gok #bal", "Bal karnawałowy\n")
 	checkFrame(t, "Bal\nZapisy gok.example #bal", "Bal\nZapisy gok.example")
 }
@@ -77,6 +80,8 @@ func TestWordsOfAPostsMatterAreNoFrame(t *testing.T) {
 		"Dodaj hasztagi #gmina #lato",
 		"Akcja #CzytamyRazem trwa.",
 		"Zapisy w pokoju #12",
+		"Kliknij na naszej stronie Lubię to!",
+		"Konkurs\nLubię to! to jego hasło.",
 	} {
 		if got, found := pastetext.WithoutPostBoilerplate(text); found {
 			t.Errorf("%q: got %q, want it whole", text, got)

@@ -249,6 +249,9 @@ func (m *Model) open(p pageID) {
 	m.isPicked = false
 	m.nav.Open(p)
 	if p == atPlays {
+		if m.report.item != "" { // the last report was about one item
+			m.report = report{}
+		}
 		m.recount()
 	}
 }

@@ -1,8 +1,10 @@
 package screens
 
 import (
+	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"okienko/apps/admin/flow/saving"
 	"okienko/internal/text/calendartext"
@@ -36,7 +38,8 @@ const (
 // report is the proof of play that is shown. It is recomputed when its inputs change, not whenever
 // the page is built.
 type report struct {
-	period    int // thisMonth, lastMonth, lastWeek or otherDays
+	item      signage.ItemID // the only item that it counts; empty for all
+	period    int            // thisMonth, lastMonth, lastWeek or otherDays
 	by        grouping
 	typed     page.Fields   // the texts of the two date fields
 	from, to  calendar.Date // zero while the typed dates are invalid
@@ -65,17 +68,49 @@ func (r report) span(today calendar.Date) (from, to calendar.Date) {
 	return from, to
 }
 
+// reportOn limits the report to one item, with a row for each screen, from its first play until today.
+func (m *Model) reportOn(item signage.ItemID) {
+	m.report = report{item: item, period: otherDays, by: byScreen}
+
+	today := m.today().String()
+	from := today
+	for _, record := range m.reportedPlays() {
+		for _, c := range record.Counts {
+			first, _ := periodDays(c.Period)
+			from = min(from, first) // the year is written first, so days compare as texts
+		}
+	}
+
+	first, _ := time.Parse(time.DateOnly, from)
+	m.report.typed = page.Fields{
+		fromID: calendartext.FormatDate(calendar.DateOf(first, time.UTC)),
+		toID:   calendartext.FormatDate(m.today()),
+	}
+	m.recount()
+}
+
+// reportedPlays returns the records that the report counts.
+func (m *Model) reportedPlays() []signage.Record {
+	if m.report.item == "" {
+		return m.state.Plays
+	}
+	return slices.DeleteFunc(slices.Clone(m.state.Plays), func(r signage.Record) bool { return r.Edition.Item != m.report.item })
+}
+
 // recount recomputes the report.
 func (m *Model) recount() {
 	r := &m.report
 	r.from, r.to = r.span(m.today())
-	r.lines, r.isPartial = countPlays(m.state.Plays, r.from, r.to, r.by)
+	r.lines, r.isPartial = countPlays(m.reportedPlays(), r.from, r.to, r.by)
 }
 
 // playsPage shows the proof of play below its filters.
 func (pb *pageBuilder) playsPage() {
 	r := &pb.report
 	pb.Page.Focus = "period"
+	if item, found := pb.state.Item(r.item); found {
+		pb.Page.Subtitle = itemName(item.Edition().Label())
+	}
 	pb.UseColumn(&pb.Page.Top)
 	pb.playFilters()
 	if r.isPartial {
@@ -161,7 +196,7 @@ func (pb *pageBuilder) playFilters() {
 func (pb *pageBuilder) saveButton(id, label string, by grouping) screen.Item {
 	r := pb.report
 	pb.On(id, func(f page.FileChosen) {
-		lines, partial := countPlays(pb.state.Plays, r.from, r.to, by)
+		lines, partial := countPlays(pb.reportedPlays(), r.from, r.to, by)
 		d := screen.Document{Title: title(atPlays), Tables: []screen.Table{pb.table(lines, by)}}
 		if partial {
 			d.Gaps = []phrase.Text{phrase.T("plays.partial")}

@@ -69,9 +69,14 @@ func (m *Model) onOpen(item string) {
 		}
 	case atAddSource:
 		m.addSource()
-	case atSources, atPlays, atAlerts:
+	case atPlays:
+		m.open(atPlays)
+		if id != "" {
+			m.reportOn(signage.ItemID(id))
+		}
+	case atSources, atAlerts:
 		m.open(pageID(name))
-		m.source = signage.SourceID(id) // of these three, only a source's hit has an id
+		m.source = signage.SourceID(id) // of these two, only a source's hit has an id
 		m.isPicked = id != ""
 	}
 }

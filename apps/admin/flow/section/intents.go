@@ -21,6 +21,11 @@ type OpenCalendarEntry struct {
 // can see it too.
 type OpenPlaylist struct{ Screen signage.ScreenID }
 
+// OpenPlays asks for the proof of play of one item.
+func OpenPlays(item signage.ItemID) Open {
+	return Open{NavItem: Screens, Item: "plays:" + string(item)}
+}
+
 // ComplaintItem is the item of [History] that opens the answer to a complaint.
 const ComplaintItem = "skipped/"
 

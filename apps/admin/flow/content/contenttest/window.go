@@ -66,6 +66,8 @@ type Window struct {
 
 	EndAnswer string // the button that Press goes on to if the editor asks for an end; "" leaves the question open
 
+	StopsAtPreview bool // Press does not go on publishing when the editor shows a slide that an answer has changed
+
 	DefersIntents bool // intents wait for RunPendingIntents
 
 	t       testing.TB
@@ -254,6 +256,9 @@ func read(name string) content.ImportedFile {
 	switch ending {
 	case "jpg":
 		f.Kind, f.Media = signage.Picture, []signage.Media{picture(name)}
+	case "upright.jpg":
+		f.Kind, f.Media = signage.Picture, []signage.Media{picture(name)}
+		f.Media[0].Height = 2260
 	case "pdf":
 		f.Kind, f.Media = signage.Document, []signage.Media{picture(name + "1"), picture(name + "2")}
 	case "1.pdf": // of one page
@@ -304,7 +309,8 @@ func (w *Window) must(id string) {
 const namedEnd = "end_date0"
 
 // Press presses buttons. If the editor then asks for an end, Press answers with EndAnswer, or with
-// the date that the text names if EndAnswer is not offered.
+// the date that the text names if EndAnswer is not offered. If an answer changes the slide, Press
+// then presses the main button again.
 func (w *Window) Press(ids ...string) {
 	w.t.Helper()
 	for _, id := range ids {
@@ -317,6 +323,9 @@ func (w *Window) Press(ids ...string) {
 			w.touch(page.Pressed{ID: w.EndAnswer})
 		case mayAnswer && !wasAsked && w.HasControl(namedEnd): // the words name a later day
 			w.touch(page.Pressed{ID: namedEnd})
+		}
+		if p := w.Model.Page(); p.Line.Text.Key == "editor.line_new_preview" && !w.StopsAtPreview {
+			w.touch(page.Pressed{ID: p.Buttons[len(p.Buttons)-1].ID})
 		}
 	}
 }
@@ -358,6 +367,13 @@ func (w *Window) ChooseImportance(name string) {
 		w.t.Fatalf("the editor does not offer the importance %q; the page says: %s", name, w.Text())
 	}
 	w.touch(page.Chose{ID: "importance", Option: option})
+}
+
+// TickScreens ticks or unticks a row in the choice of screens, on the editor's first tab.
+func (w *Window) TickScreens(row string) {
+	w.t.Helper()
+	w.Press("part_content")
+	w.Pick("audience", row)
 }
 
 // Edit opens an item of the list, as Enter does.

@@ -1,0 +1,59 @@
+package content_test
+
+import (
+	"testing"
+
+	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/office/signage"
+)
+
+const posterWords = "Koncert kolęd, 5 grudnia o 17:00, sala widowiskowa."
+
+func TestANewUprightPosterIsAskedWhatWhenAndWhere(t *testing.T) {
+	w := withWeb(t, contenttest.Editor)
+	drop(w, "Plakat.upright.jpg")
+	w.Type("until", "5.12")
+	w.Press("publish", "publish")
+	w.WantText("Co, kiedy i gdzie?", "Wpisz kilka słów")
+
+	w.Type("text", posterWords)
+	equal(t, "the preview", enlargedPage(w).Content.Text.PL, posterWords)
+	w.Press("publish")
+	c := w.Item("Plakat").Live.Content
+	equal(t, "kind, text and description", []any{c.Kind, c.Text.PL, c.Media[0].Description}, []any{signage.Picture, posterWords, signage.Text{}})
+}
+
+func TestAPosterThatIsShownAloneIsNotAskedAgain(t *testing.T) {
+	w := withWeb(t, contenttest.Editor)
+	drop(w, "Plakat.upright.jpg")
+	w.Type("until", "5.12")
+	w.Press("publish", "poster_alone")
+	w.Type("description", "Plakat koncertu") // the web still asks for its blind readers
+	w.Press("publish")
+
+	w.Edit("Plakat")
+	w.Type("until", "6.12")
+	w.Press("publish")
+	e := w.Item("Plakat").Live
+	equal(t, "text and end", []any{e.Content.Text.PL, e.Schedule.Until}, []any{"", at(12, 7, 0)})
+}
+
+func TestOnlyAnUprightPosterWithoutWordsIsAsked(t *testing.T) {
+	for name, write := range map[string]func(*window){
+		"a wide poster": func(w *window) { drop(w, "Plakat.jpg") },
+		"a poster with a text": func(w *window) {
+			drop(w, "Plakat.upright.jpg")
+			w.Type("text", "Wstęp wolny.")
+		},
+		"a notice's photograph": func(w *window) {
+			w.Press("new")
+			w.Type("title", "Plakat")
+			drop(w, "Plakat.upright.jpg")
+		},
+	} {
+		w := as(t, contenttest.Editor)
+		write(w)
+		w.Press("publish")
+		equal(t, name, w.ShownTitle("foyer"), "Plakat")
+	}
+}
