@@ -16,6 +16,7 @@ const windows = 7
 // translators names, by flow, the functions that replace intents before they reach the executor.
 var translators = map[string][]string{
 	"okienko/apps/admin/flow": {"(okienko/apps/admin/flow.Model).followOpens"},
+	"okienko/apps/desk/flow":  {"okienko/apps/desk/flow/appointments.intentsOf"},
 }
 
 // unreachable lists, by executor, the intents that its flow has but never returns there.
@@ -27,6 +28,8 @@ var unreachable = map[string][]string{
 		"internal/ui/keycopy.ListPrinters", "internal/ui/keycopy.Withdraw", "internal/window/firststart/flow.Erase",
 		"internal/ui/keycopy.Delete", "internal/window/firststart/flow.SaveDeviceSettings", "internal/window/firststart/flow.DiscardDeviceSettings",
 	},
+	// Management shows its diary only after the sign-in, and leaves Session.CanSignIn unset.
+	"apps/admin/main.go": {"internal/ui/diary/session.SignIn"},
 	// Only updateLost returns it.
 	"internal/window/firststart/firststart.go": {"internal/window/firststart/flow.Leave"},
 }
