@@ -54,35 +54,39 @@ func (c Change) SubjectsText(lang string) string {
 // text says what happens on the days.
 func (e Effect) text(lang string) phrase.Text {
 	was, is := calendartext.FormatHours(e.OldHours), calendartext.FormatHours(e.NewHours)
-	switch {
-	case e.Kind == OpensHoliday:
+	switch e.Kind {
+	case OpensHoliday:
 		return phrase.T("review.opens_holidays")
-	case e.Kind == Closes:
+	case Closes:
 		return phrase.T("review.closes")
-	case e.Kind == Unstaffed:
+	case Unstaffed:
 		return phrase.T("review.unstaffed")
-	case e.Kind == Moves:
+	case Moves:
 		return e.moveText(lang)
-	case e.Kind == StaysOpen:
+	case StaysOpen:
 		return phrase.T("review.stays_open")
-	case e.Kind == NoTickets:
+	case NoTickets:
 		return phrase.T("usual.appointments")
-	case e.Kind == Tickets && is == "":
-		return phrase.T("review.tickets_again")
-	case e.Kind == Tickets:
-		return phrase.T("review.tickets", "Hours", is)
-	case e.Kind == Booking && e.Bookable == "":
-		return phrase.T("review.no_booking")
-	case e.Kind == Booking:
-		return phrase.T("review.booking", "Hours", e.Bookable)
-	case e.Kind == OtherHours && was != "":
+	case Tickets:
+		return withHours(is, "review.tickets", "review.tickets_again")
+	case Booking:
+		return withHours(e.Bookable, "review.booking", "review.no_booking")
+	case OtherHours:
+		if was == "" { // the days had different hours
+			return phrase.T("review.hours", "Hours", is)
+		}
 		return phrase.T("review.hours_instead", "Hours", is, "Before", was)
-	case e.Kind == OtherHours:
-		return phrase.T("review.hours", "Hours", is)
-	case is != "":
-		return phrase.T("review.opens_at", "Hours", is)
+	default: // Opens and OpensExtraDay
+		return withHours(is, "review.opens_at", "review.opens")
 	}
-	return phrase.T("review.opens")
+}
+
+// withHours returns the text with a key and the hours, or the text with keyWithout if there are no hours.
+func withHours(hours, key, keyWithout string) phrase.Text {
+	if hours == "" {
+		return phrase.T(keyWithout)
+	}
+	return phrase.T(key, "Hours", hours)
 }
 
 // moveText says where the subject moves to.

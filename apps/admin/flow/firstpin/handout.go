@@ -40,7 +40,10 @@ func (m *Model) giveNextPIN() {
 	m.handouts = slices.Clone(m.handouts)
 	if !m.isListed {
 		m.isListed = true
-		if m.listNewColleagues() {
+		var listing plan.Plan
+		listing, m.handouts = withColleagues(m.office.plan, m.handouts)
+		if len(listing.People) > len(m.office.plan.People) {
+			m.send(queue.AdoptPlan{Plan: listing})
 			return
 		}
 	}
@@ -48,26 +51,21 @@ func (m *Model) giveNextPIN() {
 	m.draw(m.handouts[next].person.ID, "")
 }
 
-// listNewColleagues sends a plan that lists the colleagues who are not in the present one. It
-// reports whether there are any.
-func (m *Model) listNewColleagues() bool {
-	next := m.office.plan
-	next.Revision++
-	next.People = slices.Clone(next.People)
+// withColleagues returns the next revision of p, which also lists the colleagues whom p lacks, and the
+// handouts with the IDs that those colleagues get there.
+func withColleagues(p plan.Plan, handouts []handout) (plan.Plan, []handout) {
+	p.Revision++
+	p.People = slices.Clone(p.People)
+	handouts = slices.Clone(handouts)
 
-	for i := range m.handouts {
-		person := &m.handouts[i].person
-		if listed, _ := next.Person(person.ID); listed.Name != person.Name {
-			person.ID = unusedID(&next, person.Name)
-			next.People = append(next.People, *person)
+	for i := range handouts {
+		person := &handouts[i].person
+		if listed, _ := p.Person(person.ID); listed.Name != person.Name {
+			person.ID = unusedID(&p, person.Name)
+			p.People = append(p.People, *person)
 		}
 	}
-
-	hasNew := len(next.People) > len(m.office.plan.People)
-	if hasNew {
-		m.send(queue.AdoptPlan{Plan: next})
-	}
-	return hasNew
+	return p, handouts
 }
 
 func (m *Model) sendColleaguesPIN(d staff.Drawn) {

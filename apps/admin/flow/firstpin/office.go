@@ -65,10 +65,31 @@ func newOfficeState(s *office.State, self machines.ID) officeState {
 	return o
 }
 
-// IsPossible reports whether the office needs a first PIN, and one can be set at this computer now.
-func (m Model) IsPossible() bool {
-	return m.office.isDue && m.obstacle().Empty() && m.office.self.Opens(m.office.staff.Pepper.To)
+// need says whether the office needs a first PIN, and can get one at this computer.
+type need int
+
+const (
+	notDue         need = iota // it has one, or is not ready for one
+	obstructed                 // somebody must change something first; see [Model.obstacle]
+	awaitingPepper             // the office's secret for PINs has yet to be shared with this computer
+	possible
+)
+
+func (m Model) need() need {
+	if !m.office.isDue {
+		return notDue
+	}
+	if !m.obstacle().Empty() {
+		return obstructed
+	}
+	if !m.office.self.Opens(m.office.staff.Pepper.To) {
+		return awaitingPepper
+	}
+	return possible
 }
+
+// IsPossible reports whether the office needs a first PIN, and one can be set at this computer now.
+func (m Model) IsPossible() bool { return m.need() == possible }
 
 // obstacle says what somebody must change before a first PIN can be set at this computer. It is
 // empty if there is nothing.
@@ -89,17 +110,15 @@ func (m Model) obstacle() phrase.Text {
 // Note returns the note above the list of people. It offers the first PIN, or says why there can be
 // none. It returns nil if the office needs no first PIN.
 func (m Model) Note() []page.Block {
-	if !m.office.isDue {
-		return nil
-	}
-
 	note := page.Block{Kind: page.Note, ID: "no_pins", Glyph: "key", Severity: page.Warning, Text: phrase.T("firstpin.warning")}
-	switch why := m.obstacle(); {
-	case !why.Empty():
-		note.Text = why
-	case !m.IsPossible():
+	switch m.need() {
+	case notDue:
+		return nil
+	case obstructed:
+		note.Text = m.obstacle()
+	case awaitingPepper:
 		note.Text = phrase.T("pin.not_shared")
-	default:
+	case possible:
 		note.Items = []screen.Item{page.Button(Item, phrase.T("firstpin.do_open"), "")}
 	}
 	return []page.Block{note}
@@ -112,15 +131,18 @@ func (m Model) Warnings() []section.Warning {
 	text := phrase.T("firstpin.warning")
 	var warning section.Warning
 
-	switch why := m.obstacle(); {
-	case m.IsPossible():
+	switch m.need() {
+	case possible:
 		set := section.Link("firstpin.do_open", section.People, Item)
 		warning = section.NewWarning(string(machines.OpenWithoutPIN), section.Risk, text, set)
-	case m.office.isDue && m.office.isFounded && !why.Empty():
+	case obstructed:
+		if !m.office.isFounded { // an acknowledgement is stored in the register of computers
+			return nil
+		}
 		warning = section.NewNotice(machines.Notice{Kind: machines.OpenWithoutPIN}, text)
-		warning.Detail = why
+		warning.Detail = m.obstacle()
 		warning.IsLongTerm = true
-	default:
+	case notDue, awaitingPepper:
 		return nil
 	}
 	return []section.Warning{warning}

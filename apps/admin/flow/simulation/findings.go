@@ -58,28 +58,30 @@ func findings(r rehearsal.Report) []finding {
 // among lists indexes of measures in order of preference, and the first measure that has such a
 // difference is used. Within a measure it prefers a department's figure, and falls back on the
 // whole office's.
-func largest(r rehearsal.Report, v rehearsal.Verdict, among ...int) (found []finding) {
-	for _, i := range among {
-		order := [][]rehearsal.Result{r.Departments, {r.Office}}
-		if i == turnedAway { // a sum, which one department would understate, so the whole office comes first
-			slices.Reverse(order)
+func largest(r rehearsal.Report, v rehearsal.Verdict, among ...int) []finding {
+	for _, measure := range among {
+		preferred := largestIn(r.Departments, v, measure)
+		fallback := largestIn([]rehearsal.Result{r.Office}, v, measure)
+		if measure == turnedAway { // a sum, which one department would understate, so the whole office comes first
+			preferred, fallback = fallback, preferred
 		}
-		for _, results := range order {
-			for _, d := range results {
-				f := measures[i].of(d)
-				if d.TooLittle || f.Verdict != v {
-					continue
-				}
-				if found == nil || difference(f) > difference(found[0].Figure) {
-					found = []finding{{Figure: f, measure: i, department: d.Department}}
-				}
-			}
-			if found != nil {
-				return found
-			}
+
+		if found := slices.Concat(preferred, fallback); len(found) > 0 {
+			return found[:1]
 		}
 	}
 	return nil
+}
+
+// largestIn returns the largest difference in one measure that has the verdict v, or nil if there is none.
+func largestIn(results []rehearsal.Result, v rehearsal.Verdict, measure int) (found []finding) {
+	for _, result := range results {
+		f := measures[measure].of(result)
+		if !result.TooLittle && f.Verdict == v && (found == nil || difference(f) > difference(found[0].Figure)) {
+			found = []finding{{Figure: f, measure: measure, department: result.Department}}
+		}
+	}
+	return found
 }
 
 func difference(f rehearsal.Figure) float64 { return math.Abs(f.Changed.Middle - f.Unchanged.Middle) }

@@ -17,50 +17,42 @@ import (
 // DetailsID is the note's button that leads to the details.
 const DetailsID = "simulation_details"
 
-// AddNote adds the note above the list of changes, unless the changes do not affect waits. The
-// note's buttons pass their intents to request, or call showDetails.
+// AddNote adds the note above the list of changes. It says what the simulation of those changes has found,
+// or why it has found nothing. The note's buttons pass their intents to request, or call showDetails.
 func (m *Model) AddNote(b *builder.Builder, lang string, request func(...Intent), showDetails func()) {
-	if m.HasDetails() {
+	stop := func() {
+		m.stage = stopped
+		request(Stop{})
+	}
+	runAgain := func() { request(m.start()) }
+
+	note := page.Block{Kind: page.Note, ID: "simulation", Glyph: "clock"}
+	switch m.stage {
+	case idle:
+		return
+	case done:
 		notes := m.headline(lang)
 		notes[0].Items = []screen.Item{b.Button(DetailsID, phrase.T("simulation.do_details"), showDetails)}
 		b.AddAll(notes...)
 		return
-	}
-
-	text, hint := m.whyNoDetails(lang)
-	if text.Empty() {
-		return
-	}
-	note := b.Add(page.Block{Kind: page.Note, ID: "simulation", Glyph: "clock", Text: text, Hint: hint})
-	switch m.stage {
+	case tooYoung:
+		note.Text = phrase.T("simulation.too_little")
+		note.Hint = sentences(lang, historyNeeded(m.subject.History.Days))
+	case inconclusive:
+		note.Text = phrase.T("simulation.too_little")
+		note.Hint = sentences(lang, append(historyNeeded(m.result.Report.Days), m.missingDaysText()...))
 	case running:
-		note.Items = []screen.Item{b.Button("simulation_stop", phrase.T("simulation.do_stop"), func() {
-			m.stage = stopped
-			request(Stop{})
-		})}
-	case stopped, failed:
-		note.Items = []screen.Item{b.Button("simulation_again", phrase.T("simulation.do_again"), func() { request(m.start()) })}
+		note.Text = phrase.T("simulation.running", "Percent", strconv.Itoa(m.percent))
+		note.Hint = phrase.T("simulation.need_not_wait")
+		note.Items = []screen.Item{b.Button("simulation_stop", phrase.T("simulation.do_stop"), stop)}
+	case stopped:
+		note.Text = phrase.T("simulation.stopped")
+		note.Items = []screen.Item{b.Button("simulation_again", phrase.T("simulation.do_again"), runAgain)}
+	case failed:
+		note.Text = phrase.T(m.result.Reason)
+		note.Items = []screen.Item{b.Button("simulation_again", phrase.T("simulation.do_again"), runAgain)}
 	}
-}
-
-// whyNoDetails says why there are no figures. Both texts are empty if the changes cannot be
-// simulated, or the user may not see the result.
-func (m Model) whyNoDetails(lang string) (text, hint phrase.Text) {
-	tooLittle := phrase.T("simulation.too_little")
-	switch {
-	case m.stage == running:
-		return phrase.T("simulation.running", "Percent", strconv.Itoa(m.percent)), phrase.T("simulation.need_not_wait")
-	case m.stage == stopped:
-		return phrase.T("simulation.stopped"), phrase.Text{}
-	case m.stage == failed:
-		return phrase.T(m.result.Reason), phrase.Text{}
-	case m.stage == done: // it ran, but had too little history to give figures
-		return tooLittle, sentences(lang, append(historyNeeded(m.result.Report.Days), m.missingDaysText()...))
-	// From here on, no simulation was started. Rehearsed lists the changes that can be simulated.
-	case len(m.changes.Rehearsed) == 0, m.subject.Forbidden:
-		return phrase.Text{}, phrase.Text{}
-	}
-	return tooLittle, sentences(lang, historyNeeded(m.subject.History.Days))
+	b.Add(note)
 }
 
 // historyNeeded says what a history of this many days lacks: more days, or else more visits.

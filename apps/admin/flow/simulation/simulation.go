@@ -62,17 +62,19 @@ type Finished struct {
 	Reason      string // the catalogue key of a failure
 }
 
-// stage is the state of a simulation. [Model.Sync] moves from idle to running, if there is
-// something to simulate. The user can stop a running simulation, or it ends as failed or done. The
-// user can run a stopped or failed simulation again. A new subject starts at idle.
+// stage is the state of a simulation. [Model.Sync] gives a new subject one of the first three. A running
+// simulation is stopped by the user, or ends in one of the last three. The user can run a stopped or
+// failed simulation again.
 type stage int
 
 const (
-	idle    stage = iota // there is nothing to run
-	running              // the Run with Model.number is under way
-	stopped              // by the user
-	failed
-	done
+	idle         stage = iota // there is nothing to simulate, or the user may not see the result
+	tooYoung                  // the office has too few past days, so nothing is run
+	running                   // the Run with Model.number is under way
+	stopped                   // by the user
+	failed                    // the past days could not be read
+	inconclusive              // it has run, but the days had too few visits to give figures
+	done                      // there are figures
 )
 
 // Model is the simulation of one subject. It is a value.
@@ -105,9 +107,14 @@ func (m Model) Sync(s Subject) (Model, []Intent) {
 
 	m, intents := m.Cancel()
 	m = Model{subject: &s, changes: rehearsal.Compare(&s.Present, &s.Changed), number: m.number}
-	if len(m.changes.Rehearsed) == 0 || s.Forbidden || s.History.Days < rehearsal.FewestDays {
+	if len(m.changes.Rehearsed) == 0 || s.Forbidden { // Rehearsed lists the changes that can be simulated
 		return m, intents
 	}
+	if s.History.Days < rehearsal.FewestDays {
+		m.stage = tooYoung
+		return m, intents
+	}
+
 	run := m.start()
 	return m, append(intents, run)
 }
@@ -117,7 +124,7 @@ func (m Model) Cancel() (_ Model, intents []Intent) {
 	if m.stage == running {
 		intents = []Intent{Stop{}}
 	}
-	if m.stage != done {
+	if m.stage != done && m.stage != inconclusive {
 		m = Model{number: m.number}
 	}
 	return m, intents
@@ -147,10 +154,18 @@ func (m Model) Update(msg any) Model {
 
 // finish stores a result, and selects the measure of its first finding for the details.
 func (m *Model) finish(f Finished) {
-	m.stage, m.result = done, f
+	m.result = f
 	if f.Reason != "" {
 		m.stage = failed
-	} else if found := findings(f.Report); len(found) > 0 {
+		return
+	}
+	if f.Report.TooLittle {
+		m.stage = inconclusive
+		return
+	}
+
+	m.stage = done
+	if found := findings(f.Report); len(found) > 0 {
 		m.measure = found[0].measure
 	}
 }
@@ -158,4 +173,4 @@ func (m *Model) finish(f Finished) {
 func (m Model) awaits(number int) bool { return m.stage == running && number == m.number }
 
 // HasDetails reports whether there are figures to show.
-func (m Model) HasDetails() bool { return m.stage == done && !m.result.Report.TooLittle }
+func (m Model) HasDetails() bool { return m.stage == done }

@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"okienko/apps/admin/flow/section"
-	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -63,16 +62,7 @@ func (pb *pageBuilder) panel() {
 	}
 
 	pb.UseColumn(&pb.page.Top)
-	switch {
-	case len(pb.plan.People) == 0:
-	case pb.offersFirstPIN && pb.staff.RequiredFrom == 0:
-	case !pb.pinsAreRequired():
-		pb.requireNote()
-	default:
-		note := pb.summaryNote()
-		note.Text = pb.withWarnings(note.Text)
-		pb.Add(note)
-	}
+	pb.policyNote()
 
 	pb.UseRightColumn()
 	person, isListed := pb.person()
@@ -87,14 +77,6 @@ func (pb *pageBuilder) panel() {
 		{ID: "pin", Text: phrase.T("staff.fact_pin"), End: status},
 	}})
 	pb.pinButtons(person)
-}
-
-// withWarnings appends the section's warnings to a note's text, since the sidebar's badge leads here.
-func (pb *pageBuilder) withWarnings(text phrase.Text) phrase.Text {
-	for _, warning := range pb.Warnings() {
-		text = phrase.Literal(i18n.LocalizeAll(pb.w.Lang, []phrase.Text{text, warning.Text}))
-	}
-	return text
 }
 
 // pinButtons adds the buttons for a person's PIN, and says why any are disabled.
@@ -167,20 +149,6 @@ func (m Model) CountBlocked() (n int) {
 		}
 	}
 	return n
-}
-
-// summaryNote says who still lacks a PIN of their own, in an office that requires PINs.
-func (m Model) summaryNote() page.Block {
-	b := page.Block{Kind: page.Note, ID: "state", Glyph: "key"}
-	switch {
-	case len(m.namesWithoutPIN()) > 0:
-		b.Text = phrase.T("staff.with_missing", "Names", joinNames(m.namesWithoutPIN()))
-	case slices.ContainsFunc(m.staff.PINs, func(p people.PIN) bool { return p.Given }):
-		b.Text = phrase.T("staff.with_given")
-	default:
-		b.Text = phrase.T("staff.with")
-	}
-	return b
 }
 
 // pinStatus returns the status of a person's PIN, and whether it needs attention.

@@ -24,26 +24,6 @@ const maxNames = 12
 // isPreparing reports whether no window asks for a new PIN yet.
 func (m Model) isPreparing() bool { return !m.isProtected() }
 
-// requireNote says what needs a PIN so far, and offers to require PINs.
-func (pb *pageBuilder) requireNote() {
-	note := pb.Add(page.Block{Kind: page.Note, ID: "state", Glyph: "key", Severity: page.Warning, Text: phrase.T("staff.prepare")})
-	switch {
-	case pb.staff.RequiredFrom != 0:
-		from := pb.staff.RequiredFrom.Time().In(pb.zone)
-		note.Severity = page.Info
-		note.Text = phrase.T("staff.planned", "Date", from.Format(page.DateLayout), "Time", phrase.Clock(from))
-		note.Items = append(note.Items, pb.Button(cancelID, phrase.T("staff.do_cancel"), func() {
-			pb.send(people.RequirePINs{Cancel: true})
-		}))
-	case pb.isProtected():
-		note.Severity = page.Info
-		note.Text = pb.withWarnings(phrase.T("staff.protected"))
-	case pb.isManagerReady:
-		note.Text = phrase.T("staff.prepared")
-	}
-	note.Items = append(note.Items, pb.Button(requireID, phrase.T("staff.do_require"), func() { pb.open(requiring) }))
-}
-
 // requirePage says whom PINs would stop, and asks from when they are required.
 func (pb *pageBuilder) requirePage() {
 	pb.page.Title = phrase.T("staff.title_require")
