@@ -92,7 +92,7 @@ func NewDesk(p *plan.Plan, id string, beside plan.Desk) plan.Desk {
 
 // moveDesk moves desk i to another department, and makes it call into halls in that department's
 // building. The desk takes the department's services, unless it is a saved desk whose services were
-// customised.
+// customised. A desk that is not saved yet also takes the department's room, unless one was typed for it.
 func moveDesk(p *plan.Plan, i int, to plan.DepartmentID) {
 	d := &p.Desks[i]
 	hasDefaultServices := slices.Equal(d.Services, edit.ServicesOf(p, d.Department))
@@ -100,9 +100,25 @@ func moveDesk(p *plan.Plan, i int, to plan.DepartmentID) {
 		d.Services = next
 	}
 
-	d.Department = to
 	department, _ := p.Department(to)
+	if edit.IsNew(string(d.ID)) && to != d.Department && sharesItsRoom(p, *d) {
+		d.Room, d.Floor = "", plan.Names{} // so that it follows the department
+		if department.Room == "" {         // only its desks name a room
+			at := p.DepartmentLocation(department)
+			d.Room, d.Floor = at.Room, at.Floor
+		}
+	}
+
+	d.Department = to
 	edit.CallNear(p, department.Site)
+}
+
+// sharesItsRoom reports whether a desk has no room of its own, or the room of another desk of its
+// department, from which a new desk is copied.
+func sharesItsRoom(p *plan.Plan, d plan.Desk) bool {
+	return d.Room == "" || slices.ContainsFunc(p.Desks, func(other plan.Desk) bool {
+		return other.ID != d.ID && other.Department == d.Department && other.Room == d.Room
+	})
 }
 
 // weightsList returns the list of weights by which a desk or person favours some services.
