@@ -217,15 +217,15 @@ func TestARowOfAnUnchangedTranslationOpensIt(t *testing.T) {
 	}
 }
 
-func TestWhatIsLeftBehindComesBeforeTheChanges(t *testing.T) {
+func TestAnUnchangedTranslationComesAfterTheChanges(t *testing.T) {
 	p := town()
 	p.Services[0].Name.EN = "Identity card"
 	w := newManager(t, p)
 	w.edit(func(p *plan.Plan) { p.Services[0].Name.PL = "Meldunek" })
 	w.press(changesID)
 	table, _ := w.page().Block(changesTableID)
-	if last := table.Rows[len(table.Rows)-2:]; last[0].Cells[0].Text.Key != "facts.unchanged" || last[1].Cells[2].Text.Literal != "Meldunek" {
-		t.Errorf("the review ends with %+v, want the unchanged translation and then the new name", last)
+	if last := table.Rows[len(table.Rows)-2:]; last[1].Cells[0].Text.Key != "facts.unchanged" || last[0].Cells[2].Text.Literal != "Meldunek" {
+		t.Errorf("the review ends with %+v, want the new name and then the unchanged translation", last)
 	}
 }
 

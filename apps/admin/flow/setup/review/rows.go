@@ -15,13 +15,14 @@ import (
 // draft, while an omission, such as a service without a desk, does not. The ID of a row is the path of
 // its value in the next plan, such as "services[2].minutes", so that the row can lead to its form.
 
-// Rows returns the rows of the table. The review of an undo has only the changes.
+// Rows returns the rows of the table. The review of an undo has only the changes. Texts that have stayed
+// as they were come last, since they are understood only after the change that has left them behind.
 func (r Review) Rows() []page.Row {
 	changed := changeRows(r.changes())
 	if r.Purpose == Undo {
 		return changed
 	}
-	return slices.Concat(r.problemRows(), r.omissionRows(), r.newTextRows(), r.leftBehindRows(), changed)
+	return slices.Concat(r.problemRows(), r.omissionRows(), r.newTextRows(), r.leftBehindRows(), changed, r.staleTextRows())
 }
 
 func (r Review) changes() []changes.Change {
@@ -84,9 +85,8 @@ func (r Review) omissionRows() (rows []page.Row) {
 	return rows
 }
 
-// leftBehindRows returns the texts, hours and bookable times that have not followed the changes.
-func (r Review) leftBehindRows() []page.Row {
-	rows := r.staleTextRows()
+// leftBehindRows returns the hours and bookable times that have not followed the changes.
+func (r Review) leftBehindRows() (rows []page.Row) {
 	for _, i := range r.inconsistencies().OffersKeepingHours() {
 		rows = append(rows, r.adviceRow(forms.ItemPath("appointments", i), "clock", phrase.T("facts.keeps_hours")))
 	}
