@@ -38,7 +38,7 @@ func (d Draft) isSuspended(id plan.ServiceID) bool { return d.Plan.On(calendar.D
 
 // hasTimesOnline reports whether the web pages offer other times for such a visit.
 func (d Draft) hasTimesOnline() bool {
-	if d.Booking.IsLengthened(&d.Plan) {
+	if d.Booking.IsLengthened(&d.Plan, d.Zone) {
 		return false
 	}
 	isOnline := func(o plan.Offer) bool { return o.Online > 0 }

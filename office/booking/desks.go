@@ -8,9 +8,9 @@ import (
 
 // IsLengthened reports whether staff have given the booking more time than any offer of its service
 // would. No slot is long enough for it, so only [Amend] can move it.
-func (b Booking) IsLengthened(p *plan.Plan) bool {
+func (b Booking) IsLengthened(p *plan.Plan, zone Zone) bool {
 	isLongEnough := func(offer plan.Offer) bool {
-		return b.Minutes <= b.Places()*minutesWith(p, &offer, b.Also)
+		return b.Minutes <= b.Places()*minutesWith(p, &offer, b.Also, zone.Date(b.At))
 	}
 	return b.Extra && !slices.ContainsFunc(p.OffersOf(b.Service), isLongEnough)
 }

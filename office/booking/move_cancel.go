@@ -43,7 +43,7 @@ func (c Move) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 		return nil, refusal
 	case old.At == c.At:
 		return changedEvents(old), nil
-	case old.IsLengthened(&q.Plan): // no slot is long enough; see Amend
+	case old.IsLengthened(&q.Plan, s.Zone): // no slot is long enough; see Amend
 		return nil, refuse(PlaceTaken)
 	}
 

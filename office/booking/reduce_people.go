@@ -34,7 +34,7 @@ func (c ReducePeople) apply(s *State, q *queue.State, now queue.Moment) ([]queue
 
 	b := old
 	b.People = queue.StoredPeople(c.People)
-	b.Minutes = old.minutesFor(q, c.People)
+	b.Minutes = old.minutesFor(q, s.Zone, c.People)
 	b.Edits++
 	if !b.Withdrawn { // the holder of a withdrawn booking is told when ReviewDay restores it
 		b.Changes++
@@ -51,12 +51,12 @@ func (c ReducePeople) apply(s *State, q *queue.State, now queue.Moment) ([]queue
 }
 
 // minutesFor returns the length of b's visit for fewer people.
-func (b Booking) minutesFor(q *queue.State, people int) int {
+func (b Booking) minutesFor(q *queue.State, zone Zone, people int) int {
 	switch {
-	case b.IsLengthened(&q.Plan): // staff gave it more time, perhaps for a person who still comes
+	case b.IsLengthened(&q.Plan, zone): // staff gave it more time, perhaps for a person who still comes
 		return b.Minutes
 	case b.Extra: // staff may have given it less time than usual
-		return min(b.Minutes, UsualMinutes(q, b.Service, b.Also, people))
+		return min(b.Minutes, UsualMinutes(q, b.Service, b.Also, people, zone.Date(b.At)))
 	}
 	return b.Minutes * people / b.Places()
 }

@@ -127,14 +127,14 @@ func (r Request) search() Search {
 	}
 }
 
-// appliedTo returns b with the services, time, people, desk and length that r asks for.
-func (r Request) appliedTo(q *queue.State, b Booking) Booking {
+// appliedTo returns b with the services, time, people, desk and length that r asks for on a date.
+func (r Request) appliedTo(q *queue.State, b Booking, date calendar.Date) Booking {
 	b.Service = r.Service
 	b.Also = r.Also
 	b.At = r.At
 	b.People = queue.StoredPeople(r.People)
 	b.Desk = r.Desk
-	b.Minutes = cmp.Or(r.Minutes, UsualMinutes(q, r.Service, r.Also, r.People))
+	b.Minutes = cmp.Or(r.Minutes, UsualMinutes(q, r.Service, r.Also, r.People, date))
 	return b
 }
 
@@ -150,7 +150,7 @@ func (b *Booking) isSameVisit(o *Booking) bool {
 // old is zero for a new booking. The result takes a slot of the offers if one is free, and is Extra
 // otherwise. Nothing is stored.
 func (s *State) bookingForRequest(q *queue.State, old Booking, r Request, now queue.Moment) (Booking, Warning, *queue.Refusal) {
-	b := r.appliedTo(q, old)
+	b := r.appliedTo(q, old, s.Zone.Date(r.At))
 
 	// An amendment that changes neither the visit nor its desk needs no check.
 	if b.isSameVisitAndDesk(&old) {
@@ -299,7 +299,7 @@ const suggestEvery = 15
 // the free times of the offers. If no offer covers such a visit or such a day, they are the times
 // at which the services are open and a desk is free.
 func (s *State) Suggest(q *queue.State, r Request, date calendar.Date, now queue.Moment) (times []queue.Moment) {
-	b := r.appliedTo(q, Booking{})
+	b := r.appliedTo(q, Booking{}, date)
 	search := r.search()
 	if s.checkServices(q, b) != nil {
 		return nil
@@ -310,7 +310,7 @@ func (s *State) Suggest(q *queue.State, r Request, date calendar.Date, now queue
 	// The offers decide if they cover this day, and one of them takes a visit of this length and
 	// this many people.
 	takesVisit := func(o plan.Offer) bool {
-		hasUsualLength := r.Minutes == 0 || r.Minutes == b.Places()*minutesWith(&q.Plan, &o, r.Also)
+		hasUsualLength := r.Minutes == 0 || r.Minutes == b.Places()*minutesWith(&q.Plan, &o, r.Also, date)
 		return b.Places() <= o.MostPeople() && hasUsualLength
 	}
 	why := s.offerWarning(q, sched, b, search, now)

@@ -121,7 +121,7 @@ func isOfferedTogether(q *queue.State, b Booking, desk plan.Desk) bool {
 		}
 	}
 
-	length := UsualMinutes(q, b.Service, b.Also, 1)
+	length := UsualMinutes(q, b.Service, b.Also, 1, calendar.Date{} /* no day in particular */)
 	return slices.ContainsFunc(shared[:], func(hours calendar.Span) bool { return hours.Minutes() >= length })
 }
 
@@ -141,10 +141,10 @@ func onlineWeek(p *plan.Plan, id plan.ServiceID, desk plan.Desk) (week calendar.
 	return week
 }
 
-// UsualMinutes returns the length of an appointment for which staff have given none.
-func UsualMinutes(q *queue.State, service plan.ServiceID, also Also, people int) int {
+// UsualMinutes returns the length of an appointment on a date, for which staff have given none.
+func UsualMinutes(q *queue.State, service plan.ServiceID, also Also, people int, date calendar.Date) int {
 	first := firstOffer(&q.Plan, service)
-	return max(1, people) * minutesWith(&q.Plan, &first, also)
+	return max(1, people) * minutesWith(&q.Plan, &first, also, date)
 }
 
 // firstOffer returns a service's first offer. If it has none, the result has only Minutes set, to
@@ -157,15 +157,16 @@ func firstOffer(p *plan.Plan, id plan.ServiceID) plan.Offer {
 	return plan.Offer{Minutes: max(1, service.Minutes)}
 }
 
-// minutesWith returns how many minutes one person needs for a slot of offer and the additional
-// services. A service outside offer takes the length of its own first offer.
-func minutesWith(p *plan.Plan, offer *plan.Offer, also Also) int {
-	minutes := offer.Minutes
+// minutesWith returns how many minutes one person needs on a date for a slot of offer and the
+// additional services. A service outside offer takes the length of its own first offer.
+func minutesWith(p *plan.Plan, offer *plan.Offer, also Also, date calendar.Date) int {
+	slot := offer.On(date).Minutes
+	minutes := slot
 	for _, id := range also.used() {
 		if slices.Contains(offer.Services, id) {
-			minutes += offer.Minutes
+			minutes += slot
 		} else {
-			minutes += firstOffer(p, id).Minutes
+			minutes += firstOffer(p, id).On(date).Minutes
 		}
 	}
 	return minutes

@@ -205,6 +205,7 @@ func (sched *schedule) isChangedByEntries(offer *plan.Offer, id plan.ServiceID) 
 // marked OutsideOffers, so that it stays valid if that entry is removed.
 func (sched *schedule) replacesTicket(offer plan.Offer, slot Booking) bool {
 	hours := sched.zone.Hours(slot)
+	offer = offer.On(sched.day.Date)
 	isInOwnHours := offer.WhenOpen || offer.Hours[sched.day.Date.Weekday()].Holds(hours.From, hours.To)
 	return !isInOwnHours && !sched.hoursOf(slot.Service).Tickets.Holds(hours.From, hours.To)
 }
@@ -213,6 +214,7 @@ func (sched *schedule) replacesTicket(offer plan.Offer, slot Booking) bool {
 // book now, whether or not the slot is free. The slots come in order.
 func (s *State) slots(q *queue.State, sched *schedule, offer plan.Offer, search Search, now queue.Moment) func(yield func(Booking) bool) {
 	return func(yield func(Booking) bool) {
+		offer := offer.On(sched.day.Date)
 		people := s.peopleFor(offer, search)
 		date := sched.day.Date
 		earliest, isOpen := s.bookableFrom(&offer, search.ByStaff, date, now)
@@ -225,7 +227,7 @@ func (s *State) slots(q *queue.State, sched *schedule, offer plan.Offer, search 
 			return
 		}
 
-		length := calendar.TimeOfDay(people * minutesWith(sched.plan, &offer, search.Also))
+		length := calendar.TimeOfDay(people * minutesWith(sched.plan, &offer, search.Also, date))
 		open := sched.hoursOf(search.Service).Open
 		closed := sched.closedToBooking(search.Service, search.Also)
 		isBusinessDay := q.Day.Date == date.String() // on no other day can staff have closed a slot

@@ -42,6 +42,7 @@ func (sched *schedule) poolOf(q *queue.State, offer plan.Offer, service plan.Ser
 		}
 	}
 
+	offer = offer.On(sched.day.Date)
 	own := &pool{Offer: offer, open: open}
 	for _, part := range sched.plan.ByDepartment(offer) {
 		if q.AtLevel(feature.DepartmentPlaces) && slices.Contains(part.Services, service) {

@@ -147,7 +147,7 @@ func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 		Displaced:    isWithdrawn || s.isDisplaced(q, b, now),
 		Reason:       s.WhyWithdrawn(q, b),
 		Place:        s.specialPlace(q, b),
-		Lengthened:   b.IsLengthened(&q.Plan),
+		Lengthened:   b.IsLengthened(&q.Plan, s.Zone),
 		ExcusedUntil: excusedUntil,
 
 		Mails:    s.canMailHolder(b),

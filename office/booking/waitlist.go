@@ -216,8 +216,9 @@ func (b *Booking) isInSlots() bool { return !b.Extra && b.Also[0] == "" }
 
 // proposeWithin proposes to w the first free time that overlaps freed, and reports whether it did.
 func (p *proposer) proposeWithin(w waiter, freed queue.Interval) bool {
-	length := time.Duration(UsualMinutes(p.q, w.Service, w.Also, w.People)) * time.Minute
-	for _, at := range p.free(w.search(), p.s.Zone.Date(freed.From)) {
+	date := p.s.Zone.Date(freed.From)
+	length := time.Duration(UsualMinutes(p.q, w.Service, w.Also, w.People, date)) * time.Minute
+	for _, at := range p.free(w.search(), date) {
 		if freed.Overlaps(at, at.Add(length)) {
 			return p.proposeTo(w, at)
 		}
@@ -229,7 +230,7 @@ func (p *proposer) proposeWithin(w waiter, freed queue.Interval) bool {
 func (p *proposer) proposeTo(w waiter, at queue.Moment) bool {
 	s, q := p.s, p.q
 	date := s.Zone.Date(at)
-	if !slices.Contains(p.free(w.search(), date), at) || w.IsLengthened(&q.Plan) { // staff may have made it longer than any slot
+	if !slices.Contains(p.free(w.search(), date), at) || w.IsLengthened(&q.Plan, p.s.Zone) { // staff may have made it longer than any slot
 		return false
 	}
 

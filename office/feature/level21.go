@@ -41,4 +41,10 @@ const (
 
 	// SmallerFamilies lets a family reduce its size online, and keep its time.
 	SmallerFamilies = 21
+
+	// DatedOffers gives the hours and the length of an offer's slots a first day.
+	DatedOffers = 21
+
+	// SeasonalTiles lets a seasonal service give its tile's place back while it is not offered.
+	SeasonalTiles = 21
 )

@@ -35,6 +35,35 @@ type Offer struct {
 	// NoticeDays is how many calendar days ahead the first day that can be booked online is: 1
 	// means "from tomorrow". Notice applies as well.
 	NoticeDays int `json:"notice_days,omitempty" level:"17"`
+
+	// From is the first day on which Hours, WhenOpen and Minutes apply. Earlier days have the times in
+	// Before, or none if that is zero. Use [Offer.On] to get the times of a date.
+	From   calendar.Date `json:"from,omitzero" level:"21"`
+	Before OfferTimes    `json:"before,omitzero" level:"21"`
+}
+
+// OfferTimes is the part of an [Offer] that can change on a date.
+type OfferTimes struct {
+	Hours    calendar.Week `json:"hours,omitzero"`
+	WhenOpen bool          `json:"when_open,omitempty"`
+	Minutes  int           `json:"minutes,omitempty"`
+}
+
+// Times returns the times that the offer has from its first day on.
+func (o *Offer) Times() OfferTimes { return OfferTimes{o.Hours, o.WhenOpen, o.Minutes} }
+
+// ChangesAfter reports whether the offer's first day comes after a date. It is false for the zero
+// date, which stands for no day in particular.
+func (o *Offer) ChangesAfter(d calendar.Date) bool { return !d.IsZero() && d.Compare(o.From) < 0 }
+
+// On returns the offer with the hours and the length of slots that it has on a date.
+func (o Offer) On(d calendar.Date) Offer {
+	if o.ChangesAfter(d) {
+		o.Hours = o.Before.Hours
+		o.WhenOpen = o.Before.WhenOpen
+		o.Minutes = cmp.Or(o.Before.Minutes, o.Minutes)
+	}
+	return o
 }
 
 // Absence is a range of days, both inclusive, on which nobody is expected at a desk. It is the
@@ -154,17 +183,15 @@ func (c *checker) checkAppointments() {
 		}
 
 		c.checkOfferedServices(path, o)
-		c.checkWeek(path+".hours", o.Hours)
-
-		hasHours := o.Hours != (calendar.Week{})
-		switch {
-		case hasHours && o.WhenOpen:
-			c.report(path+".hours", WrongHours, "an offer that follows the opening hours has none of its own")
-		case !hasHours && !o.WhenOpen:
-			c.report(path+".hours", Missing, "the hours are missing: give at least one day")
-		}
-
+		c.checkOfferTimes(path, o.Times())
 		c.checkOfferNumbers(path, o)
+
+		if o.Before != (OfferTimes{}) {
+			c.checkOfferTimes(path+".before", o.Before)
+			if o.From.IsZero() {
+				c.report(path+".from", Missing, "the first day is missing: say from when the new times apply")
+			}
+		}
 	}
 
 	for i, a := range c.plan.Absences {
@@ -189,8 +216,21 @@ func (c *checker) checkOfferedServices(path string, o Offer) {
 	}
 }
 
+func (c *checker) checkOfferTimes(path string, t OfferTimes) {
+	c.checkWeek(path+".hours", t.Hours)
+
+	hasHours := t.Hours != (calendar.Week{})
+	switch {
+	case hasHours && t.WhenOpen:
+		c.report(path+".hours", WrongHours, "an offer that follows the opening hours has none of its own")
+	case !hasHours && !t.WhenOpen:
+		c.report(path+".hours", Missing, "the hours are missing: give at least one day")
+	}
+
+	c.checkRange(path+".minutes", t.Minutes, 5, 240, "a slot must be 5 to 240 minutes long")
+}
+
 func (c *checker) checkOfferNumbers(path string, o Offer) {
-	c.checkRange(path+".minutes", o.Minutes, 5, 240, "a slot must be 5 to 240 minutes long")
 	c.checkRange(path+".places", o.Places, 0, 50, "the places at once must be 1 to 50, or left out for 1")
 	c.checkRange(path+".online", o.Online, None, max(1, o.Places), "the places online must be at most the places at once, -1 for none, or left out for all")
 	c.checkRange(path+".notice", o.Notice, None, 14*24*60, "the notice must be at most 14 days in minutes, -1 for none, or left out for 30")

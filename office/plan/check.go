@@ -368,6 +368,9 @@ func (c *checker) checkServices() {
 
 		c.checkDefined(path+".department", "department", string(service.Department), c.departmentIDs)
 		c.checkDefined(path+".series", "series", service.Series, series)
+		if service.Displaces != "" {
+			c.checkDefined(path+".displaces", "service", string(service.Displaces), c.serviceIDs)
+		}
 
 		c.checkWeek(path+".hours", service.Hours)
 		c.checkOneBreak(path+".hours", service)

@@ -84,6 +84,9 @@ func (d Day) Bookable(o Offer, id ServiceID) calendar.Span {
 // BookableBy is like [Day.Bookable], for a caller that caches [Day.PlannedHours] and passes its
 // cache as planned.
 func (d Day) BookableBy(o Offer, id ServiceID, planned func(ServiceID) PlannedHours) calendar.Span {
+	if o.ChangesAfter(d.Date) {
+		o = o.On(d.Date)
+	}
 	hours := o.Hours[d.Date.Weekday()]
 	if o.WhenOpen {
 		hours = planned(id).Open
@@ -113,7 +116,7 @@ func (d Day) BookableBy(o Offer, id ServiceID, planned func(ServiceID) PlannedHo
 		if e.depth < protectedAt { // the entry is for a wider subject than the protected one
 			// It may only add times, and not even that if the service is booked on just some weekdays (rule 6).
 			mayTakeTimesAway := e.Access == TicketsOnly || e.effect == OtherAccess
-			if mayTakeTimesAway || d.plan.booksOnlySomeDays(id, &r.calendar.Week) {
+			if mayTakeTimesAway || d.booksOnlySomeDays(id, &r.calendar.Week) {
 				continue
 			}
 		}
@@ -142,11 +145,12 @@ func (d Day) BookableBy(o Offer, id ServiceID, planned func(ServiceID) PlannedHo
 
 // booksOnlySomeDays reports whether a service can be booked on some weekdays, but not on every working day. A service that
 // is booked only on Tuesdays, say, gets no appointments when the office works on a Saturday.
-func (p *Plan) booksOnlySomeDays(id ServiceID, working *calendar.Week) bool {
+func (d Day) booksOnlySomeDays(id ServiceID, working *calendar.Week) bool {
 	var hasBookableDay, omitsWorkingDay bool
 
 	for day := range working {
-		isBookable := slices.ContainsFunc(p.Appointments, func(o Offer) bool {
+		isBookable := slices.ContainsFunc(d.plan.Appointments, func(o Offer) bool {
+			o = o.On(d.Date)
 			return (o.WhenOpen || o.Hours[day].Valid()) && slices.Contains(o.Services, id)
 		})
 		if isBookable {

@@ -34,7 +34,13 @@ func (all Days) Public(first calendar.Date) Days {
 	}
 
 	for _, o := range p.Appointments {
-		shown.Appointments = append(shown.Appointments, Offer{Services: o.Services, Hours: o.Hours, WhenOpen: o.WhenOpen})
+		shown.Appointments = append(shown.Appointments, Offer{
+			Services: o.Services,
+			Hours:    o.Hours,
+			WhenOpen: o.WhenOpen,
+			From:     o.From,
+			Before:   OfferTimes{Hours: o.Before.Hours, WhenOpen: o.Before.WhenOpen},
+		})
 	}
 	for _, s := range p.Sites {
 		site := Site{ID: s.ID, Name: s.Name, Hours: calendarFrom(s.Hours, first)}

@@ -1,10 +1,48 @@
 package plan
 
-import "slices"
+import (
+	"slices"
+
+	"okienko/office/calendar"
+)
 
 // MenuAt returns a kiosk's menu: the office's menu limited to the services provided in the kiosk's
 // building or its AlsoFor buildings. If that leaves nothing, it returns the whole menu. Resting services are left out.
 func (p *Plan) MenuAt(id KioskID) []MenuItem { return p.WithoutResting(p.tilesAt(id)) }
+
+// MenuOn is like [Plan.MenuAt], for one date. A service on the first page that is out of season then
+// trades places with the service that it has displaced from there.
+func (p *Plan) MenuOn(id KioskID, date calendar.Date) []MenuItem {
+	menu := p.MenuAt(id)
+	for i := range menu {
+		service, _ := p.Service(menu[i].Service)
+		if service.Displaces == "" || p.On(date).Service(service.ID).Why != OutOfSeason {
+			continue
+		}
+
+		isBack := slices.ContainsFunc(menu, func(tile MenuItem) bool { return tile.Service == service.Displaces })
+		if !isBack && slices.Contains(ServicesOf(menu), service.Displaces) {
+			menu = withTilesSwapped(menu, service.ID, service.Displaces)
+		}
+	}
+	return menu
+}
+
+// withTilesSwapped returns a copy of menu in which the tiles of two services have traded places.
+func withTilesSwapped(menu []MenuItem, a, b ServiceID) []MenuItem {
+	menu = slices.Clone(menu)
+	for i, tile := range menu {
+		switch tile.Service {
+		case a:
+			menu[i].Service = b
+		case b:
+			menu[i].Service = a
+		default:
+			menu[i].Items = withTilesSwapped(tile.Items, a, b)
+		}
+	}
+	return menu
+}
 
 // tilesAt is like [Plan.MenuAt], but includes resting services.
 func (p *Plan) tilesAt(id KioskID) []MenuItem {

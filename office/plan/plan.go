@@ -153,6 +153,10 @@ type Service struct {
 
 	// Pictogram names the drawing beside its name. Without one, residents see the letters of its series.
 	Pictogram string `json:"pictogram,omitempty" text:"-" level:"16"`
+
+	// Displaces is the service whose tile has left the kiosk's first page to make room for this one.
+	// The two trade places on the days outside this service's season; see [Plan.MenuOn].
+	Displaces ServiceID `json:"displaces,omitempty" level:"21"`
 }
 
 // Desk is a numbered place where a clerk serves.

@@ -166,7 +166,7 @@ func undatedOffice(s *office.State) Office {
 		Colour:       p.Colour,
 		Crest:        p.Crest,
 		LimitsEarly:  p.Rules.LimitsEarly(),
-		Privacy:      privacyOf(s),
+		Privacy:      PrivacyOf(s),
 		SMSCountry:   s.Bookings.SMS.Country,
 	}
 

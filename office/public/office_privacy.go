@@ -16,7 +16,8 @@ type Privacy struct {
 	HoldsSurnames bool `json:"holds_surnames,omitempty"` // Surnames is off, but earlier appointments still have some
 }
 
-func privacyOf(s *office.State) Privacy {
+// PrivacyOf returns the facts for the privacy notice of an office.
+func PrivacyOf(s *office.State) Privacy {
 	p := Privacy{Privacy: s.Queue.Plan.Notice(), MailBy: mailCompany(s.Bookings.Server)}
 	p.Surnames = booking.TakesNames(&s.Queue)
 	p.HoldsSurnames = !p.Surnames && s.Bookings.HoldsNames()

@@ -28,7 +28,7 @@ func DuringVisit(s *queue.State, day plan.Day, t *queue.Ticket, now queue.Moment
 	booked := bookedTime(t)
 	minutes := t.Scope.Minutes
 	if booked != 0 && minutes == 0 {
-		minutes = booking.UsualMinutes(s, t.Service, t.Scope.Also, t.People)
+		minutes = booking.UsualMinutes(s, t.Service, t.Scope.Also, t.People, day.Date)
 	}
 	from := max(now, booked)
 	bookedEnd := booked.Add(time.Duration(minutes) * time.Minute)

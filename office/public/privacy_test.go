@@ -36,7 +36,7 @@ func TestTheNoticeKnowsOfSurnamesThatOutlastTheConsent(t *testing.T) {
 	} {
 		s := office.New()
 		s.Queue.Plan.Privacy.Surnames, s.Bookings.Bookings = c.consent, []booking.Booking{{Contact: c.box}}
-		if got := privacyOf(s); got.Surnames != c.consent || got.HoldsSurnames != c.want {
+		if got := PrivacyOf(s); got.Surnames != c.consent || got.HoldsSurnames != c.want {
 			t.Errorf("%+v: got %+v", c, got)
 		}
 	}

@@ -34,6 +34,7 @@ func (su *setup) capacities(p *plan.Plan, date calendar.Date, zone booking.Zone)
 
 	var offers []plan.Offer
 	for _, offer := range p.Appointments {
+		offer.From = calendar.Date{} // past days are replayed under the times that are to come
 		offers = append(offers, p.ByDepartment(offer)...)
 	}
 

@@ -16,6 +16,8 @@ func bookingRulesScenes() map[string]flow.Model {
 		"setup-booking-limits": openIn(p, "appointments",
 			pickIn("appointments", "booking_rules[0]"), pickIn("rules.early", "limited"), write("rules.early_minutes", "30")),
 		"setup-longer-service": open("services", pickIn("services", "services[4]"), write("services[4].minutes", "40")),
+		"setup-offer-from":     open("appointments", write("appointments[0].minutes", "30"), write("appointments[0].from", "4.01")),
+		"setup-offer-review":   open("appointments", write("appointments[0].minutes", "30"), write("appointments[0].from", "4.01"), press("changes")),
 		"setup-inherited":      open("services", pickIn("services", "services[21]"), press("add services")),
 	}
 }

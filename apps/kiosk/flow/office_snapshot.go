@@ -95,7 +95,7 @@ func newSnapshot(s *queue.State, at queue.Moment, zone *time.Location, offer off
 		plan:              *p,
 		frontOfficeName:   frontName,
 		frontOfficePlaces: frontPlaces,
-		menu:              builder.menu(p.MenuAt(here)),
+		menu:              builder.menu(p.MenuOn(here, days.Today.Date)),
 	}
 }
 

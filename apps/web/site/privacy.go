@@ -3,35 +3,20 @@ package site
 import (
 	"cmp"
 	"net/http"
-	"time"
 
-	"okienko/office/booking"
+	"okienko/internal/text/privacynotice"
 	"okienko/office/public"
 )
 
-// privacyPage is the data of pages/privacy.LANGUAGE.html. Like the accessibility statement it is a
-// legal document, so each language has its own template. It mentions only the features that the
-// office uses.
-type privacyPage struct {
-	public.Privacy
-	Phone                            string
-	Mails, Texts, Pushes             bool // the office sends mail, text messages and push notifications
-	Abroad                           bool // Polish law does not apply, and the office may itself be outside the EEA
-	Days                             int  // how long an appointment is stored after its time
-	ClockJumpWorkDays, ClockJumpDays int  // how long it is stored, hidden, after the office's clock has jumped ahead
-}
-
+// showPrivacy shows the privacy notice, whose templates are in package privacynotice.
 func showPrivacy(req *request) {
-	p := privacyPage{
-		Privacy:           req.office.Privacy,
-		Phone:             req.officePhone(),
-		Mails:             req.office.Mails,
-		Texts:             req.office.SMSCountry != "",
-		Pushes:            req.offersPush(),
-		Abroad:            req.office.Abroad(),
-		Days:              int(booking.KeepFor / (24 * time.Hour)),
-		ClockJumpWorkDays: booking.ClockJumpWorkDays,
-		ClockJumpDays:     booking.ClockJumpDays,
+	p := privacynotice.Facts{
+		Privacy: req.office.Privacy,
+		Phone:   req.officePhone(),
+		Mails:   req.office.Mails,
+		Texts:   req.office.SMSCountry != "",
+		Pushes:  req.offersPush(),
+		Abroad:  req.office.Abroad(),
 	}
 
 	markLanguage := req.marker().untranslated

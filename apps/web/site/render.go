@@ -16,6 +16,7 @@ import (
 	"okienko/internal/brand/pictogram"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/internal/text/privacynotice"
 	"okienko/internal/text/queuetext"
 	"okienko/internal/text/typeset"
 	"okienko/office/plan"
@@ -74,17 +75,19 @@ type templates map[[2]string]func() *template.Template
 
 func (s *Site) listTemplates() templates {
 	all := templates{}
-	files, _ := fs.Glob(pageFiles, "pages/[^_]*.html") // the pattern is well formed
 	for _, lang := range languages {
 		shared := sync.OnceValue(func() *template.Template {
 			return template.Must(template.New("").Funcs(s.functions(lang)).ParseFS(pageFiles, "pages/_*.html"))
 		})
-		for _, file := range files {
-			name := strings.TrimSuffix(path.Base(file), ".html")
-			all[[2]string{lang, name}] = sync.OnceValue(func() *template.Template {
-				own := template.Must(shared().Clone())
-				return template.Must(own.ParseFS(pageFiles, file))
-			})
+		for _, folder := range []fs.FS{pageFiles, privacynotice.Files} {
+			files, _ := fs.Glob(folder, "pages/[^_]*.html") // the pattern is well formed
+			for _, file := range files {
+				name := strings.TrimSuffix(path.Base(file), ".html")
+				all[[2]string{lang, name}] = sync.OnceValue(func() *template.Template {
+					own := template.Must(shared().Clone())
+					return template.Must(own.ParseFS(folder, file))
+				})
+			}
 		}
 	}
 	return all

@@ -197,7 +197,7 @@ func (t *Town) bookFor(date calendar.Date) {
 
 	for _, offer := range t.Plan.Appointments {
 		from, to, open := t.Plan.BookableHours(offer, offer.Services[0], date).On(date, t.Zone)
-		slot := time.Duration(offer.Minutes) * time.Minute
+		slot := time.Duration(offer.On(date).Minutes) * time.Minute
 		for at := queue.At(from); open && at.Add(slot) <= queue.At(to); at = at.Add(slot) {
 			if !t.isReserved(offer.Services[0], at) && t.oneIn(slotsPerBooking) {
 				t.book(offer.Services[t.rand.IntN(len(offer.Services))], at)

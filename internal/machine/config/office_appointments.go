@@ -25,6 +25,17 @@ func parseOffers(v value) []plan.Offer {
 	})
 }
 
+// parseOfferTimes parses the times that an offer has before its first day.
+func parseOfferTimes(v value) (t plan.OfferTimes) {
+	v.fields(offerTimesKeys(&t)...)
+	t.WhenOpen = t.Hours == calendar.Week{}
+	return t
+}
+
+func offerTimesNode(t plan.OfferTimes) *yaml.Node {
+	return mappingOf(offerTimesKeys(&t)).oneLineOrNil()
+}
+
 // parseAbsences parses a list of absences. An absence without a last day lasts one day.
 func parseAbsences(v value) (all []plan.Absence) {
 	for _, item := range v.items() {

@@ -40,6 +40,7 @@ func serviceKeys(s *plan.Service) []field {
 		readWrite("overnight", &s.Overnight, value.boolean, trueNode),
 		readWrite("resting", &s.Resting, value.boolean, trueNode),
 		readWrite("keywords", &s.Keywords, parseAnyLanguage, namesNode),
+		readWrite("displaces", &s.Displaces, parseRef[plan.ServiceID], idNode),
 	}
 }
 
@@ -77,6 +78,15 @@ func offerKeys(o *plan.Offer) []field {
 		readWrite("horizon", &o.Horizon, intBetween(1, plan.MaxHorizon), numberNode),
 		readWrite("walk_in", &o.WalkIn, noneOr(intBetween(1, 90)), numberOrNone),
 		readWrite("people", &o.People, intBetween(1, plan.MaxPeople), numberNode),
+		readWrite("from", &o.From, parseDate, optionalDateNode),
+		readWrite("before", &o.Before, parseOfferTimes, offerTimesNode),
+	}
+}
+
+func offerTimesKeys(t *plan.OfferTimes) []field {
+	return []field{
+		readWrite("hours", &t.Hours, parseOpenWeek, weekNode),
+		readWrite("minutes", &t.Minutes, value.number, numberNode),
 	}
 }
 

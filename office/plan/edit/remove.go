@@ -37,6 +37,11 @@ func RemoveService(p *plan.Plan, id plan.ServiceID) {
 	p.Menu = withoutTile(p.Menu, id)
 	FitCalendar(p)
 	removeFromOffers(p, func(_ plan.Offer, s plan.ServiceID) bool { return s == id })
+	for i := range p.Services {
+		if p.Services[i].Displaces == id {
+			p.Services[i].Displaces = ""
+		}
+	}
 }
 
 // RemoveDesk removes a desk from the plan, with its absences. An offer loses the services that none

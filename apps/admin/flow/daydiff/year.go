@@ -111,6 +111,8 @@ type circumstances struct {
 	building           calendar.Span
 	exceptions, absent string // a byte for each exception or desk; see marks
 
+	pendingOffers string // a byte for each offer that has a first day; see marks
+
 	entries string       // the day's calendar entries; see addEntries
 	stored  calendar.Day // the building's day without entries; set only on a day that has some
 }
@@ -124,6 +126,7 @@ func (y *year) service(id plan.ServiceID) *serviceYear {
 	part, ownAbsences, helperAbsences := y.partFor(s)
 	entries := y.addEntries(part.Plan, department.Site)
 	stored := y.plan.HoursOf(department.Site)
+	datedOffers := slices.DeleteFunc(y.plan.OffersOf(id), func(o plan.Offer) bool { return o.From.IsZero() })
 
 	// There are two caches. byWeekday has the days that are resolved so far, by n%7, which is the
 	// same for the same weekday. staffings is shared by all weekdays, since staffing depends only
@@ -143,6 +146,8 @@ func (y *year) service(id plan.ServiceID) *serviceYear {
 			building:   result.building[n].Hours,
 			exceptions: marks(s.Exceptions, func(e plan.Exception) bool { return e.Has(date) }),
 			absent:     marks(ownAbsences, isAbsent),
+
+			pendingOffers: marks(datedOffers, func(o plan.Offer) bool { return o.ChangesAfter(date) }),
 		}
 		if entries[n] != nil {
 			c.entries = string(entries[n])
@@ -255,7 +260,7 @@ func (y *year) staffingOn(day *plan.Day, id plan.ServiceID) staffing {
 func resolve(day *plan.Day, id plan.ServiceID, s staffing) *serviceDay {
 	d := &serviceDay{ServiceDay: day.Service(id), staffing: s}
 	for _, o := range s.offers {
-		if hours := day.Bookable(o, id); o.WhenOpen && hours == d.Planned {
+		if hours := day.Bookable(o, id); o.On(day.Date).WhenOpen && hours == d.Planned {
 			// The offer only follows the service's hours, so by itself it allows the whole day.
 			d.offered = append(d.offered, calendar.Span{To: 24 * 60}) // in minutes since midnight
 		} else {

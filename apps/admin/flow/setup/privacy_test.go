@@ -1,6 +1,8 @@
 package setup
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"okienko/apps/admin/flow/setup/guide"
@@ -68,5 +70,15 @@ func TestANewOfficeTakesSurnames(t *testing.T) {
 	}
 	if !(guide.Answers{}).Compose().Privacy.Surnames {
 		t.Error("an office that is set up step by step takes no surnames")
+	}
+}
+
+func TestThePrivacyPageShowsTheNoticeAsItIsTyped(t *testing.T) {
+	w := newManager(t, town())
+	w.open("privacy")
+	w.write("privacy.controller", "Wójt Gminy")
+	isController := func(b page.Block) bool { return strings.HasPrefix(b.Text.Literal, "Controller: Wójt Gminy") }
+	if !slices.ContainsFunc(w.page().Right, isController) {
+		t.Errorf("got %+v, want the notice with the typed controller", w.page().Right)
 	}
 }

@@ -21,7 +21,7 @@ func (m *Model) onUpdate(update feed.Update) {
 	}
 
 	hadPlan := m.draft.HasBase()
-	if rebase, hasChanged := m.draft.Follow(&update.State.Queue); hasChanged {
+	if rebase, hasChanged := m.draft.Follow(&update.State.Queue, m.office.Level); hasChanged {
 		// The guide is of no use once the office has a plan, which may come from a file while it is open.
 		if !hadPlan && m.draft.HasBase() && !m.nav.AtHome() {
 			m.openPage(homePageID)

@@ -75,6 +75,7 @@ services:
     overnight: true
     resting: true
     keywords: {pl: pytanie, en: 'question, help', uk: питання}
+    displaces: ask
 
 # Where people wait and see the calls.
 halls:
@@ -138,9 +139,13 @@ appointments:
     horizon: 14
     walk_in: 40
     people: 3
+    from: 2026-12-14
+    before: {hours: {tue: '09:00-11:00'}, minutes: 15}
   all-day:
     services: [ask]
     minutes: 20
+    from: 2026-12-21
+    before: {minutes: 30}
 
 # Days on which nobody is expected at a desk.
 absences:

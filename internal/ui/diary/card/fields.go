@@ -1,6 +1,7 @@
 package card
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -69,7 +70,7 @@ func (v visit) minutes() (n int, ok bool) {
 }
 
 func (e *editor) usualMinutes(v visit) int {
-	return booking.UsualMinutes(e.s.Office, v.service, v.also, v.people)
+	return booking.UsualMinutes(e.s.Office, v.service, v.also, v.people, e.dateOf(cmp.Or(v.at, e.s.Now)))
 }
 
 // visitOf returns the fields of a saved appointment. The length is filled in only if staff chose it by hand. Otherwise it
@@ -90,7 +91,7 @@ func (e *editor) visitOf(b booking.Booking) visit {
 	// explains 40 minutes for two people. It cannot explain a visit with further services (Also),
 	// or a visit that staff booked outside the offers (Extra).
 	explainsLength := func(o plan.Offer) bool {
-		return b.Also == booking.Also{} && !b.Extra && o.Minutes*v.people == b.Minutes
+		return b.Also == booking.Also{} && !b.Extra && o.On(e.dateOf(b.At)).Minutes*v.people == b.Minutes
 	}
 	isUnusual := b.Minutes != e.usualMinutes(v)
 	if isUnusual && !slices.ContainsFunc(e.s.Office.Plan.OffersOf(b.Service), explainsLength) {

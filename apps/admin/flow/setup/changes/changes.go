@@ -51,6 +51,7 @@ func Between(old, new *plan.Plan, activity live.Activity, lang string) []Change 
 
 	return slices.Concat(
 		all,
+		c.earlierTimes(),
 		c.legacyDates(),
 		c.entries(),
 		c.restingServices(),
@@ -78,6 +79,24 @@ func withFirstOffersWeight(old, new *plan.Plan) *plan.Plan {
 		return old
 	}
 	return &lowered
+}
+
+// earlierTimes returns a change for each offer of appointments that keeps its first day, but has other times
+// before it. No form edits those, but they can differ in a plan from an office file.
+func (c comparison) earlierTimes() (all []Change) {
+	for i, o := range c.new.Appointments {
+		k := slices.IndexFunc(c.old.Appointments, func(old plan.Offer) bool { return old.ID == o.ID && old.From == o.From })
+		if k >= 0 && c.old.Appointments[k].Before != o.Before {
+			all = append(all, Change{
+				Path:   forms.ItemPath("appointments", i),
+				Item:   forms.NameAt(c.new, forms.ItemPath("appointments", i), c.lang),
+				Detail: phrase.T("bookingrules.earlier_times"),
+				Before: forms.TimesText(c.old.Appointments[k].Before, c.lang),
+				After:  forms.TimesText(o.Before, c.lang),
+			})
+		}
+	}
+	return all
 }
 
 // statusAddress returns the change of the address of the tickets' status page, if any. No form edits

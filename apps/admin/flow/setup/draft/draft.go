@@ -15,6 +15,7 @@ import (
 
 	"okienko/apps/admin/flow/legacydates"
 	"okienko/office/calendar"
+	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/office/queue"
@@ -29,6 +30,7 @@ type Change func(*plan.Plan)
 // modified, so a plan that is still at the same address has not changed.
 type Draft struct {
 	isLoaded bool         // the office's state has arrived
+	level    int          // the office's feature level
 	office   *queue.State // only the office's plans, as needed for merging
 	base     *plan.Plan   // the plan in force
 	previous *plan.Plan   // the plan that an undo would bring back
@@ -82,6 +84,9 @@ func (d *Draft) Edit(now time.Time, change Change) {
 	legacydates.FitToWeeks(d.base, d.plan, &edited, dateOf(now))
 	followOpeningHours(d.base, d.plan, &edited)
 	d.keepSeasons(&edited, now)
+	if d.level >= feature.SeasonalTiles {
+		noteDisplacedTiles(d.base, d.plan, &edited)
+	}
 
 	d.setPlan(d.withCalendar(edited))
 }

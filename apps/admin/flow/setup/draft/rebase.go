@@ -30,11 +30,12 @@ type Rebase struct {
 	Before  *plan.Plan // the edited plan as it was, whose items may have had other indexes
 }
 
-// Follow takes the office's latest state. If its plan has changed, Follow rebases the draft and
-// returns true.
-func (d *Draft) Follow(q *queue.State) (Rebase, bool) {
+// Follow takes the office's latest state and feature level. If its plan has changed, Follow rebases the
+// draft and returns true.
+func (d *Draft) Follow(q *queue.State, level int) (Rebase, bool) {
 	isSame := d.isLoaded && isSamePlan(&q.Plan, d.base)
 	d.isLoaded = true
+	d.level = level
 	d.office = &queue.State{Plan: q.Plan, Previous: q.Previous, CalendarMemory: q.CalendarMemory}
 	if isSame {
 		return Rebase{}, false

@@ -93,6 +93,7 @@ func offerForm(p *plan.Plan, i int) []Field {
 	desks.EmptyKey = "setup.all_desks"
 
 	f.number("minutes", func(p *plan.Plan) *int { return &at(p).Minutes }).Label = "slot"
+	f.firstDay(i) // before the hours, under which it would be out of sight
 
 	f.derivedCheck("when_open", func(p *plan.Plan) bool { return at(p).WhenOpen }, func(p *plan.Plan, on bool) {
 		at(p).WhenOpen = on

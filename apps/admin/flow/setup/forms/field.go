@@ -45,6 +45,7 @@ const (
 	CallWeight     // a weight in the order of calls
 	DeskNumber     // residents may be on their way to it
 	LastDay        // a person's last day at work
+	OfferFirstDay  // the day from which an offer has its hours and length of slots
 	OfficeLanguage // it decides the order of the language tabs
 	SharedHorizon  // how far ahead several offers can be booked
 )

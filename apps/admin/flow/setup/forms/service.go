@@ -75,6 +75,9 @@ func serviceForm(p *plan.Plan, i int) []Field {
 	f.access(i)
 	f.offered(p, i)
 	f.season(p, i)
+	if at(p).Displaces != "" {
+		f.selectOne("displaces", displacedOptions, func(p *plan.Plan) *string { return (*string)(&at(p).Displaces) })
+	}
 
 	isServedAt := func(p *plan.Plan, d *plan.Desk) bool { return d.Offers(at(p).ID) }
 	f.selectDesks("served_at", isServedAt, func(p *plan.Plan, desk int, on bool) {

@@ -4,6 +4,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
+	"slices"
 )
 
 // One field says where residents find a service on the kiosk: on the first page, inside a group, or
@@ -61,4 +62,10 @@ func setOffered(p *plan.Plan, i int, where string) {
 	case amongOthers:
 		edit.PutAmongOthers(p, p.Services[i].ID)
 	}
+}
+
+// displacedOptions returns the services whose tiles could come to the first page, after an option for none.
+func displacedOptions(p *plan.Plan) []Option {
+	inGroups := slices.DeleteFunc(serviceOptions(p), func(o Option) bool { return edit.OnFirstPage(p.Menu, plan.ServiceID(o.ID)) })
+	return append([]Option{{Text: phrase.T("setup.none")}}, inGroups...)
 }

@@ -33,7 +33,7 @@ func (f Finder) OutdatedOffers() (all []Inconsistency) {
 		service, _ := p.Service(o.Services[0])
 		for _, d := range daysToCompare(p, f.Office.Today()) {
 			open, own := queue.PlannedSpan(p, service, d), o.Hours[d.Weekday()]
-			if exceeds(open, own) {
+			if !o.ChangesAfter(d) && exceeds(open, own) {
 				name := i18n.Localize(f.Lang, forms.OfferName(p, o, f.Lang))
 				text := f.twoHours("facts.two_times", name, d, open, calendartext.FormatHours(own))
 				all = append(all, Inconsistency{text, section.Open{NavItem: section.Services, Item: "appointments/" + string(o.ID)}})

@@ -14,6 +14,7 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/people"
 	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -31,6 +32,10 @@ type Office struct {
 	Staff       people.State         // only its PINs
 	Displays    []screenform.Display // those with hours of their own
 	Editions    []*signage.Edition   // those that are published and have not ended
+
+	// These fields are what the privacy notice says beyond the plan.
+	Privacy             public.Privacy
+	SendsMail, SendsSMS bool
 }
 
 // Updated returns the snapshot with the news of an update.
@@ -50,6 +55,9 @@ func (o Office) Updated(update feed.Update) Office {
 	o.Staff = people.State{PINs: slices.Clone(state.People.PINs)}
 	o.Displays = screenform.DisplaysWithHours(state)
 	o.Editions = currentEditions(&state.Signage, o.Now)
+	o.Privacy = public.PrivacyOf(state)
+	o.SendsMail = state.Bookings.Server.Address != ""
+	o.SendsSMS = state.Bookings.SMS.Country != ""
 	return o
 }
 

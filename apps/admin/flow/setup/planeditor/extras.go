@@ -57,6 +57,8 @@ func (pb *pageBuilder) itemExtras(l forms.List, i int) {
 	case forms.PrivacyKind:
 		pb.Body(phrase.T("setup.privacy_how"))
 		pb.SmallPrint(phrase.T("setup.privacy_review"))
+		pb.Add(page.Block{Kind: page.Note, ID: "clause", Glyph: "document", Text: phrase.T("setup.privacy_clause")})
+		pb.AddAll(v.PrivacyNotice()...)
 	case forms.RulesKind:
 		pb.ruleNotes(l.Key(pb.plan, i))
 	case forms.PronunciationKind:

@@ -111,6 +111,7 @@ func (pb *pageBuilder) formField(fields []forms.Field, k int, errText phrase.Tex
 		pb.AddAll(madeRoomNotes(pb.Draft.BeforeEditOf(f.ID), pb.plan, item, pb.Lang)...)
 	case forms.ServiceLength:
 		pb.slotNotes(item)
+		pb.firstDayOfSlots(pb.plan.Services[item].ID)
 	case forms.ServiceAccess:
 		pb.timesNotes(item, pb.Draft.BeforeEditOf(f.ID))
 	case forms.Sunday:
@@ -155,7 +156,12 @@ func (pb *pageBuilder) textOf(f forms.Field) string {
 	if text, isTyped := pb.state.form.typed[f.ID]; isTyped {
 		return text
 	}
-	return f.DisplayText(pb.plan, pb.Lang)
+
+	text := f.DisplayText(pb.plan, pb.Lang)
+	if f.Role == forms.OfferFirstDay && !pb.plan.Appointments[forms.IndexIn(f.ID, "appointments")].ChangesAfter(pb.Office.Today()) {
+		return "" // that day has come, so a further change applies from today
+	}
+	return text
 }
 
 // nestedListButton adds the button that opens a field's nested list, followed by the list's error,

@@ -111,6 +111,8 @@ func (pb *pageBuilder) selectedItem(l forms.List, i int) {
 	case forms.OfferKind: // its form fills the whole column
 		pb.itemForm(l, i)
 		pb.UseColumn(&pb.page.Left)
+		pb.pendingNote(i)
+		pb.whoFollows(i)
 		pb.omissionNotes(l, i)
 	default:
 		pb.overrideNotes(l, i)

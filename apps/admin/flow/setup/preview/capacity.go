@@ -26,16 +26,20 @@ type dayCapacity struct {
 	people int                  // how many people the slots take in all
 }
 
-// capacity returns the first n days after today on which an offer has places. It returns fewer
-// days, or nil, if the offer has no more within its horizon.
+// capacity returns the first n days after today on which an offer has places, from its first day on if
+// it has one. It returns fewer days, or nil, if the offer has no more within its horizon.
 func (v Previewer) capacity(p *plan.Plan, o plan.Offer, n int) (days []dayCapacity) {
 	zone := booking.ZoneOf(v.Office.Zone, v.Office.Now)
+	dayBefore := v.Office.Today()
+	if o.ChangesAfter(dayBefore) {
+		dayBefore = o.From.AddDays(-1)
+	}
 
 	// The search covers the offer's horizon, which is how many days ahead residents can book, and
 	// at least a week, so that every weekday is tried. booking.Room returns the free slots of a day
 	// as if nobody had booked yet. Filled supplies the defaults of the offer's empty fields.
 	for ahead := 1; ahead <= max(7, o.Filled().Horizon) && len(days) < n; ahead++ {
-		day := dayCapacity{date: v.Office.Today().AddDays(ahead)}
+		day := dayCapacity{date: dayBefore.AddDays(ahead)}
 		day.times, day.people = booking.Room(p, o, zone, day.date)
 		if day.people > 0 {
 			days = append(days, day)

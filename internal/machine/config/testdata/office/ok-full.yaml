@@ -54,6 +54,7 @@ services:
     exceptions: [{from: 2026-12-07, to: 2026-12-18}, {from: 2026-12-14, hours: 9-14}]
     overnight: TRUE
     resting: true
+    displaces: ask
     by_appointment: true
     pictogram: question
     keywords: {pl: pytanie, en: "question, help", uk: питання}
@@ -102,7 +103,9 @@ appointments:
     horizon: 14
     walk_in: 40
     people: 3
-  all-day: {services: [ask], minutes: 20}
+    from: 2026-12-14
+    before: {hours: {tue: 9-11}, minutes: 15}
+  all-day: {services: [ask], minutes: 20, from: 2026-12-21, before: {minutes: 30}}
 absences:
   - {desk: 13, from: 2026-12-28, to: 30.12.2026}
   - {desk: 12, from: 2026-12-21}
