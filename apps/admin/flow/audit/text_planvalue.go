@@ -150,6 +150,7 @@ var listOfField = map[string]string{
 	"service":       "services",
 	"services":      "services",
 	"serves":        "services",
+	"displaces":     "services",
 	"site":          "sites",
 	"sites":         "sites",
 	"also_for":      "sites",
