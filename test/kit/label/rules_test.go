@@ -26,7 +26,7 @@ var endToEnd = []string{"system/e2e", "system/browser", "system/real", "release/
 
 // data lists names, paths and commands of the tests that the catalogue only happens to mention.
 var data = []string{
-	"Anna Nowak", "Anna Now", "Urząd Gminy", "Parter", "Front office", "Dowód osobisty", "Numer PESEL",
+	"Anna Nowak", "Anna Now", "Urząd Gminy", "Parter", "Front office", "Dowód osobisty", "Numer PESEL", "Sala widowiskowa",
 	"sudo -u okienko-web", `C:\Program Files\Okienko\`,
 }
 
