@@ -166,7 +166,7 @@ func TestACorrectedDayCountsWhatHappened(t *testing.T) {
 		t.Errorf("the appointments are %+v, want one on time and one late", a)
 	}
 
-	called, holder := account.Of(day.Tickets[0], []history.Day{day}), account.Of(day.Tickets[1], []history.Day{day})
+	called, holder := account.Of(day.Tickets[0], []history.Day{day}, time.UTC), account.Of(day.Tickets[1], []history.Day{day}, time.UTC)
 	if len(called.Calls()) != 1 || called.Steps[1].What != account.OtherCame || len(holder.Unanswered()) > 0 {
 		t.Errorf("the accounts are %+v and %+v", called.Steps, holder.Steps)
 	}

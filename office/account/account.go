@@ -8,6 +8,7 @@ package account
 
 import (
 	"slices"
+	"time"
 
 	"okienko/office/history"
 	"okienko/office/plan"
@@ -52,8 +53,9 @@ type Account struct {
 	Gaps []queue.Interval `json:"gaps,omitempty"`
 }
 
-// Of returns the account of a ticket. days are the days on which it was in the queue, oldest first.
-func Of(t history.Ticket, days []history.Day) Account {
+// Of returns the account of a ticket. days are the days on which it was in the queue, oldest first,
+// and zone is the office's time zone.
+func Of(t history.Ticket, days []history.Day, zone *time.Location) Account {
 	names := dayNames(days)
 	a := Account{
 		Number:  t.Number(),
@@ -67,7 +69,7 @@ func Of(t history.Ticket, days []history.Day) Account {
 	}
 
 	w := waitsOf(t)
-	w.periods = periodsOf(days)
+	w.periods = periodsOf(days, zone)
 	a.Ahead, a.Others = w.ticketsAhead(days)
 	a.Disruptions = w.disruptions(names)
 	return a

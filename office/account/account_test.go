@@ -7,11 +7,14 @@ import (
 	"testing"
 	"time"
 
+	"okienko/office"
 	"okienko/office/account"
+	"okienko/office/calendar"
 	"okienko/office/feature"
 	"okienko/office/history"
 	"okienko/office/machines"
 	"okienko/office/officetest"
+	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -149,6 +152,43 @@ func TestAnInterruptionIsAReasonFromItsLevel(t *testing.T) {
 	}
 }
 
+func TestAClosureForSomeHoursIsAnInterruption(t *testing.T) {
+	s := officetest.NewScript()
+	s.State.Machines = machines.State{Office: strings.Repeat("0", 32), Level: 1}
+	s.Run("the office opens\nat 9:00\nkiosk issues id-card\nat 9:01\nkiosk issues passport\nat 9:05")
+
+	// The script's times are in UTC, and the plan's zone is an hour ahead.
+	warsaw := time.FixedZone("Warsaw", 60*60)
+	today := calendar.DateOf(s.State.Queue.Now.Time(), warsaw)
+	closure := plan.CalendarEntry{
+		ID:     "closure",
+		What:   plan.Closed,
+		When:   calendar.Between(today, today),
+		During: calendar.Span{From: 10*60 + 5, To: 10*60 + 35},
+		Who:    plan.Subjects{Services: []plan.ServiceID{"id-card"}},
+	}
+	do := func(c office.Command) {
+		t.Helper()
+		if r := s.Do(c).Answer.Refusal; r != nil {
+			t.Fatal(r)
+		}
+	}
+	q := &s.State.Queue
+	do(queue.SaveEntry{Entry: closure})
+	do(queue.Rescheduled(&q.Plan, q.Day, q.Day.Span(warsaw), warsaw)) // as the leader does for today's entries
+	s.Run("at 9:10\ndesk 1 calls next\nat 9:20")
+	do(queue.RemoveEntry{Entry: "closure", Version: q.Plan.CalendarVersion})
+
+	days := account.Unsealed(&s.State.Queue)
+	held := account.Of(days[0].Tickets[0], days, warsaw)
+	if got, want := brief(&held), "A002 interrupted interrupted 09:05-09:20 |"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+	if other := account.Of(days[0].Tickets[1], days, warsaw); len(other.Disruptions) > 0 {
+		t.Errorf("the other service has the disruptions %v, want none", other.Disruptions)
+	}
+}
+
 func TestAlertsAreNamedAndNotQuoted(t *testing.T) {
 	s := officetest.NewScript()
 	s.State.Machines = machines.State{Office: strings.Repeat("0", 32), Level: 1}
@@ -177,7 +217,7 @@ func TestAlertsAreNamedAndNotQuoted(t *testing.T) {
 	raise("after", 10, false)
 
 	days := account.Unsealed(&s.State.Queue)
-	a := account.Of(days[0].Tickets[0], days)
+	a := account.Of(days[0].Tickets[0], days, time.UTC)
 	if got, want := brief(&a), "alert 09:05-09:20 interrupted 09:30-09:31 drill 09:31-09:35 alert 09:50- | 09:55 given_up"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}

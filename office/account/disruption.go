@@ -1,7 +1,9 @@
 package account
 
 import (
+	"cmp"
 	"slices"
+	"time"
 
 	"okienko/office/audittrail"
 	"okienko/office/history"
@@ -30,7 +32,7 @@ type period struct {
 }
 
 // periodsOf returns the pauses, interruptions and alerts of some consecutive days, oldest first.
-func periodsOf(days []history.Day) (all []period) {
+func periodsOf(days []history.Day, zone *time.Location) (all []period) {
 	for i, d := range days {
 		for _, e := range d.Traced {
 			if recorded, isAboutPeriod := audittrail.PeriodOf(e); isAboutPeriod {
@@ -46,6 +48,11 @@ func periodsOf(days []history.Day) (all []period) {
 			}
 		}
 	}
+
+	for _, d := range days {
+		all = append(all, closuresOf(d, zone)...)
+	}
+	slices.SortStableFunc(all, func(a, b period) int { return cmp.Compare(a.from, b.from) })
 	return all
 }
 

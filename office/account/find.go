@@ -90,7 +90,7 @@ func (s Shelf) findTicket(q Query) Answer {
 		days = slices.Insert(days, 0, d)
 	}
 
-	account := Of(t, days)
+	account := Of(t, days, s.Zone)
 	return Answer{Issued: a.Issued, Account: &account}
 }
 

@@ -32,7 +32,7 @@ func TestEveryReasonIsTrueInSimulatedDays(t *testing.T) {
 		sim := simulate(t, seed)
 		days := account.Unsealed(&sim.State.Queue)
 		for _, ticket := range days[0].Tickets {
-			for _, ahead := range account.Of(ticket, days).Ahead {
+			for _, ahead := range account.Of(ticket, days, time.UTC).Ahead {
 				given[ahead.Why]++
 				total++
 
