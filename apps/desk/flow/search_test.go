@@ -362,13 +362,26 @@ func TestAClerkWhoBooksEverywhereFindsEverybody(t *testing.T) {
 	}
 }
 
-func TestASearchInVainNamesTheFrontOffice(t *testing.T) {
-	for front, isNamed := range map[plan.DepartmentID]bool{"usc": true, "people": false} { // she works in "people"
+func TestASearchInVainNamesAFrontOfficeThatCanHelp(t *testing.T) {
+	for _, c := range []struct {
+		front           plan.DepartmentID
+		booksEverywhere bool
+		isNamed         bool
+	}{
+		{"usc", true, true},
+		{"usc", false, false},
+		{"people", true, false}, // she works there herself
+	} {
 		d := inEnglish(desktest.NewWithArrivals(true))
-		d.AdoptPlan(func(p *plan.Plan) { p.FrontOffice = front })
+		d.AdoptPlan(func(p *plan.Plan) {
+			grant := plan.Grant{Role: plan.Clerk, Departments: []plan.DepartmentID{c.front}, Books: c.booksEverywhere}
+			p.FrontOffice = c.front
+			p.People = append(slices.Clone(p.People), plan.Person{ID: "front", Name: "Olga Sowa", Grants: []plan.Grant{grant}})
+		})
+
 		got := english(searchSurname(d, Search, "zielińska").Screen().NoChoice)
-		if strings.Contains(got, "send them to: Registry.") != isNamed || !strings.Contains(got, "covered only") {
-			t.Errorf("with the front office %s: got %q, want it named: %t", front, got, isNamed)
+		if strings.Contains(got, "send them to:") != c.isNamed || !strings.Contains(got, "covered only") {
+			t.Errorf("%+v: got %q", c, got)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package finder
 
 import (
+	"slices"
 	"strings"
 
 	"okienko/internal/text/phrase"
@@ -9,6 +10,7 @@ import (
 	"okienko/office"
 	"okienko/office/audittrail"
 	"okienko/office/booking"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -109,7 +111,7 @@ func (c ContactSearch) whyEmpty(s session.Session, q Query) phrase.Text {
 	searched, isEverywhere := searchedDepartments(s)
 	front, hasFront := s.Office.Plan.FrontDepartment()
 	switch {
-	case !isEverywhere && hasFront && !s.Office.Plan.MayBook(s.Viewer.Person, front.ID):
+	case !isEverywhere && hasFront && !s.Office.Plan.MayBook(s.Viewer.Person, front.ID) && frontOfficeFindsAll(&s.Office.Plan):
 		return phrase.T("finder.none_found_ask", "Departments", strings.Join(searched, ", "), "Front", front.Brief().In(s.Lang))
 	case !isEverywhere:
 		return phrase.T("finder.none_found_in", "Departments", strings.Join(searched, ", "))
@@ -117,6 +119,14 @@ func (c ContactSearch) whyEmpty(s session.Session, q Query) phrase.Text {
 		return phrase.T("agenda.no_such_phone")
 	}
 	return phrase.T("diary.none_found")
+}
+
+// frontOfficeFindsAll reports whether some clerk of the front office can find every appointment.
+func frontOfficeFindsAll(p *plan.Plan) bool {
+	return slices.ContainsFunc(p.People, func(person plan.Person) bool {
+		isClosedToHer := func(d plan.Department) bool { return !p.MayBook(person.ID, d.ID) }
+		return slices.ContainsFunc(person.Grants, p.IsAtFrontOffice) && !slices.ContainsFunc(p.Departments, isClosedToHer)
+	})
 }
 
 // SearchedOnly returns a sentence that names the departments whose contacts are searched for the
