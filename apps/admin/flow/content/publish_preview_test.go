@@ -11,7 +11,7 @@ func TestAnAnswerThatChangesTheSlideShowsItBeforePublishing(t *testing.T) {
 	w := pastingHeaded(t, signage.Notice, "text", "Zebranie\nZapraszamy 5 grudnia o godz. 17:00 do świetlicy.")
 	w.StopsAtPreview = true
 	w.Press("publish", "end_date0")
-	w.WantText("Slajd się zmienił")
+	w.WantText("Jeszcze nie opublikowano")
 	equal(t, "items, and the preview's date", []any{len(w.State.Signage.Items), enlargedPage(w).Content.At}, []any{0, at(12, 5, 17)})
 
 	w.Press("publish")

@@ -158,6 +158,9 @@ func form(w part.Env, f *part.Form) {
 	if len(w.Office.Plan.Appointments) > 0 {
 		f.Page.Subtitle = phrase.T("pause.appointments_stand")
 	}
+	if hasNoEnd(w) {
+		f.Page.Subtitle = phrase.T("pause.only_by_hand")
+	}
 
 	f.Add(page.Block{
 		Kind:             page.Field,
