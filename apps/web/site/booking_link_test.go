@@ -75,7 +75,7 @@ func TestACorrectedAddressEndsTheOldLink(t *testing.T) {
 		open(second, "").says(200, isBooked).moveTo(novemberAt("25 12:15")).says(200, "We moved")
 
 		third := w.correctAddress(first, "ola@example.org")
-		open(second, "").says(404, "A new e-mail address also ends a link")
+		open(second, "").says(404, "use the newest message")
 		open(third, "/cancel").send().says(200, "is cancelled")
 		open(first, "").says(410, dead)
 

@@ -274,7 +274,7 @@ func TestDayOfTheAppointment(t *testing.T) {
 		w.Until("the page says that the ticket has ended", func() bool { return r.open("/" + token.Page()).has("no longer valid") })
 		r.open("/"+token.Page()).says(200, "Book another").lacks("See your place")
 		w.pass(24 * time.Hour)
-		r.open("/"+token.Page()).says(404, "Its day is over")
+		r.open("/"+token.Page()).says(404, "the appointment is over")
 	})
 }
 

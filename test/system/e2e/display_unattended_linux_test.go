@@ -79,7 +79,7 @@ func rollOutDisplay(manager *newcomer, name string) *newcomer {
 	manager.presses("Right", "Right", "Right")
 	manager.sees(label.Start(2, "place.field"))
 	manager.saysItShowsTheQueue()
-	manager.presses("Tab", "Tab", "Tab")
+	manager.presses("Tab", "Tab", "Tab", "Tab")
 	manager.types("2")
 	manager.presses("Return")
 	manager.sees(label.Of("admin.line_saved"))
