@@ -200,12 +200,11 @@ const rejectionPause = time.Second
 // members, and if they confirm the rejection, it reports the trouble and pauses. It returns true if
 // the rejection is permanent, so that the client should stop dialling.
 func (c *Client) handleRemoval(ctx context.Context, err error) bool {
-	removed, ok := errors.AsType[*RemovedError](err)
-	if !ok {
+	if _, ok := errors.AsType[*RemovedError](err); !ok {
 		return false
 	}
 
-	removed = CheckRemovedBy(ctx, c.cfg.Identity, c.members, c.register().Machines)
+	removed := CheckRemovedBy(ctx, c.cfg.Identity, c.members, c.register().Machines)
 	if removed == nil {
 		return false
 	}
