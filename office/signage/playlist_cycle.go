@@ -62,8 +62,12 @@ func (c cycle) withFrequentRepeats(ordinary cycle) cycle {
 	// their repeats, the other items get at least the same time as they do. Between the repeats of
 	// other frequent items, they get twice the time. An outage also waits while every urgent item
 	// has a turn, which takes twice their length if they have half of the time.
-	c = c.withRepeats(isOtherFrequent, 2*ordinary.lapLength(isOtherFrequent))
+	otherGap := 2 * ordinary.lapLength(isOtherFrequent)
+	c = c.withRepeats(isOtherFrequent, otherGap)
 	c = c.withRepeats(Turn.isUrgent, urgent)
+	if urgent > 0 { // the urgent repeats may have made a warning late
+		c = c.withRepeats(isOtherFrequent, otherGap)
+	}
 	c = c.withRepeats(isOutage, max(ordinary.lapLength(isOutage), 2*urgent))
 	c.turns = c.turns.withUrgentAsOftenAsOutages()
 	return c

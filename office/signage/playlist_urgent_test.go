@@ -65,10 +65,7 @@ func TestUrgentItemsGetHalfOfTheTimeAndWarningsAndOutagesStillReturn(t *testing.
 			shown := string(turn.Item)
 			now += turn.Length()
 			total[shown] += turn.Length()
-			longest := 90 * time.Second
-			if shown == "w" { // a late urgent item may still be put before it
-				longest += 30 * time.Second
-			}
+			const longest = 90 * time.Second
 			if waited[shown] > longest {
 				t.Fatalf("%s has waited for %v, want %v at most", shown, waited[shown], longest)
 			}
