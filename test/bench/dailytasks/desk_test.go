@@ -27,8 +27,8 @@ func surname(n int) string {
 	return fmt.Sprint("Nowak ", n)
 }
 
-// openDesk returns the window of the manager, who may see every appointment, at a desk for the
-// first Kowalska's service.
+// openDesk returns the window of the manager, who may see every appointment, at the desk that
+// the office has left free.
 func openDesk(o *testOffice) *desktest.Desk {
 	d := &desktest.Desk{Office: o.State, Now: o.Now, Contacts: make(map[booking.ID]booking.Contact)}
 	for n, c := range o.booked {
@@ -36,8 +36,7 @@ func openDesk(o *testOffice) *desktest.Desk {
 	}
 	d.Reopen(managersComputer)
 	d.Send(signin.Chose{Person: o.plan().People[0].ID})
-	desk := slices.IndexFunc(o.plan().Desks, func(desk plan.Desk) bool { return desk.Offers(o.booked[0].Service) })
-	d.Send(flow.DeskChosen{Desk: o.plan().Desks[desk].ID})
+	d.Send(flow.DeskChosen{Desk: o.plan().Desks[o.freeDesk()].ID})
 	d.Press(action.SignIn)
 	return d
 }
@@ -100,6 +99,26 @@ func BenchmarkDeskNextWeek(b *testing.B) {
 		s := measureDesk(b, o, func(d *desktest.Desk) flow.Msg { return pressInDiary(d, diary.LaterID) })
 		if week, _ := s.Diary.Block(diary.GridID); len(week.Diary) < 5 {
 			b.Errorf("the diary has %d days, want a week", len(week.Diary))
+		}
+	})
+}
+
+// BenchmarkDeskCard opens an appointment of next week, whose day is then shown beside its card.
+func BenchmarkDeskCard(b *testing.B) {
+	eachOffice(b, func(b *testing.B, o *testOffice) {
+		s := measureDesk(b, o, func(d *desktest.Desk) flow.Msg {
+			d.Send(pressInDiary(d, diary.LaterID))
+			week, _ := d.Screen().Diary.Block(diary.GridID)
+			for _, day := range week.Diary {
+				if i := slices.IndexFunc(day.Boxes, page.Box.IsAppointment); i >= 0 {
+					return flow.FormInput{Form: d.Screen().Diary.Name, Input: page.Picked{ID: diary.GridID, Row: day.Boxes[i].ID}}
+				}
+			}
+			b.Skip("the desk's department has no appointment next week")
+			return nil
+		})
+		if beside, _ := s.Diary.Block(diary.GridID); len(beside.Diary) != 1 {
+			b.Errorf("the diary has %d days, want the card's day", len(beside.Diary))
 		}
 	})
 }

@@ -2,11 +2,10 @@
 // ten times as large. Each benchmark uses the interface that its user calls, and checks that the
 // task has succeeded.
 //
-// The offices are generated. A benchmark's name ends with the office's shape and size, and the flag
-// -seed chooses other offices of the same kinds:
+// The offices are generated, with staffed desks and a queue. A benchmark's name ends with the
+// office's shape and size. The flags -shapes and -seed choose other offices:
 //
-//	go test ./test/bench/dailytasks -bench 'Leave/uneven' -benchtime 5x -seed 7
+//	go test ./test/bench/dailytasks -bench Leave -benchtime 5x -shapes pooled,scattered -seed 7
 //
-// Optimise for the shapes "even" and "full" and the default seed. Then check the gain with the shape
-// "uneven" and another seed.
+// Optimise for the default shapes and seed. Then check the gain with another shape and seed.
 package dailytasks

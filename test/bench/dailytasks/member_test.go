@@ -5,16 +5,20 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"okienko/apps/web/site"
+	"okienko/cluster"
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/feature"
+	"okienko/office/public"
+	"okienko/office/queue"
 )
 
 // These benchmarks ask a real member over TLS. The member runs in this process, so its work counts.
@@ -83,6 +87,63 @@ func BenchmarkAppointments(b *testing.B) {
 		b.Run("web_four_services", func(b *testing.B) {
 			measureTimes(b, pages, "/book/service-0?people=2&also=service-1.service-2.service-3")
 		})
+	})
+}
+
+// watchedSite is a website's client that reports each view that the site has finished with.
+type watchedSite struct {
+	*cluster.Client
+	shown chan *public.Live
+}
+
+func (c watchedSite) Public(ctx context.Context, known cluster.Public) (cluster.Public, error) {
+	select {
+	case <-c.shown: // only the latest view matters
+	default:
+	}
+	c.shown <- known.Live
+	return c.Client.Public(ctx, known)
+}
+
+// awaitWait returns once the site shows the forecast for a ticket. Only a forecast has a likely wait.
+func (c watchedSite) awaitWait(b *testing.B, id queue.TicketID) {
+	key := public.KeyOf(id)
+	hasWait := func(t public.Ticket) bool { return t.Key == key && t.Wait.Likely > 0 }
+	for timeout := patient(b).Done(); ; {
+		select {
+		case live := <-c.shown:
+			if live != nil && slices.ContainsFunc(live.Tickets, hasWait) {
+				return
+			}
+		case <-timeout:
+			b.Fatal("the site shows no wait for the ticket")
+		}
+	}
+}
+
+// BenchmarkTicketOnline issues a ticket, and ends when the website has its expected wait. It counts
+// the work of the member and of the website.
+func BenchmarkTicketOnline(b *testing.B) {
+	eachOffice(b, func(b *testing.B, o *testOffice) {
+		c := clustertest.Prepare(b, 1, *o.plan())
+		c.Tune("m1", onOfficeTime(o))
+		c.Start("m1")
+		w := c.Window()
+		w.Until("the day is open", takesBookings)
+		for _, command := range o.queued {
+			w.Must(command)
+		}
+
+		client := watchedSite{c.Web().Client, make(chan *public.Live, 1)}
+		go site.New(site.Config{Client: client}).Run(b.Context())
+		issue := func() {
+			ticket := kioskTicket(clustertest.NewTicket(), lastTicket(o).Service)
+			w.Must(ticket)
+			client.awaitWait(b, ticket.Ticket)
+		}
+
+		issue() // the first view also has the plan
+		measure(b, issue)
 	})
 }
 

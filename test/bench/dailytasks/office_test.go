@@ -31,6 +31,7 @@ const (
 	usualStaff        = 20 // each with a desk
 	usualAppointments = 300
 	usualVisits       = 100 // on each business day
+	usualWaiting      = 30
 	usualItems        = 60
 	usualScreens      = 6
 )
@@ -49,6 +50,12 @@ const (
 	// uneven has fewer departments of different sizes, with two offers each and slots of different
 	// lengths. Some appointments are for families or two services, and the calendar has entries.
 	uneven shape = "uneven"
+
+	// pooled has one department, in which every desk serves every service.
+	pooled shape = "pooled"
+
+	// scattered has many departments, each with two desks and three services.
+	scattered shape = "scattered"
 )
 
 // kind is what an office is generated from, apart from the seed.
@@ -75,14 +82,15 @@ var (
 // managersComputer sends all commands.
 const managersComputer = "a"
 
-// testOffice is a generated office in which nobody needs a PIN. Its day is open. A tenth of its
-// appointments are on the waiting list.
+// testOffice is a generated office in which nobody needs a PIN. Its day is open, its desks are
+// staffed, and people are waiting. A tenth of its appointments are on the waiting list.
 type testOffice struct {
 	kind
 	State *office.State
 	Now   queue.Moment
 
 	booked []booking.BookByStaff // the commands that made the appointments
+	queued []office.Command      // the commands that staffed the desks and made the queue
 
 	b   testing.TB
 	seq uint64 // of the last command
@@ -91,7 +99,7 @@ type testOffice struct {
 // generate returns an office, which is always the same for a kind and a seed.
 func generate(b testing.TB, k kind, seed uint64) *testOffice {
 	random := rand.New(rand.NewPCG(seed, 0))
-	o := &testOffice{kind: k, State: office.New(), Now: morning, b: b}
+	o := &testOffice{kind: k, State: office.New(), Now: morning.Add(-queueAge), b: b}
 	o.State.Machines.Level = office.Level
 	o.State.Machines.Machines = []machines.Machine{{ID: managersComputer, Name: "Biuro", Role: machines.Admin, Keeps: true}}
 
@@ -107,6 +115,7 @@ func generate(b testing.TB, k kind, seed uint64) *testOffice {
 
 	o.addAppointments(random)
 	o.addScreens(random)
+	o.addQueue(random)
 	return o
 }
 

@@ -29,8 +29,13 @@ func generatePlan(k kind, random *rand.Rand) plan.Plan {
 	// A team is two desks and three services.
 	for left := usualStaff / 2 * int(k.size); left > 0; {
 		teams := 2
-		if k.shape == uneven {
+		switch k.shape {
+		case uneven:
 			teams = min(left, 2+random.IntN(5))
+		case pooled:
+			teams = left
+		case scattered:
+			teams = 1
 		}
 		left -= teams
 		addDepartment(&p, 2*teams, teams*2*usualServices/usualStaff, k.shape, random)
@@ -92,7 +97,7 @@ func addDepartment(p *plan.Plan, desks, services int, shape shape, random *rand.
 		})
 	}
 
-	offer := plan.Offer{ID: plan.OfferID(id), Services: served, Hours: weekdays(8, 16), Minutes: 15, Places: 2, Horizon: 30}
+	offer := plan.Offer{ID: plan.OfferID(id), Services: served, Hours: weekdays(8, 16), Minutes: 15, Places: desks / 2, Horizon: 30}
 	if shape == uneven {
 		afternoon := offer
 		afternoon.ID += "-afternoon"
