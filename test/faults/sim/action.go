@@ -147,10 +147,20 @@ func (site *Site) replace(old machines.Machine) {
 		site.failf("the replacement is %+v, want a keeper with the name of %+v", newEntry, old)
 	case done:
 		site.totals.Actions[ComputerReplaced]++
+	case site.isOffWithOnlyCopy(old.ID):
+		_ = site.revoke(old.ID) // Management asks for this, and a refusal does no harm
 	case !site.isDisturbed && !slices.ContainsFunc(site.machines, func(m *machine) bool { return m.uptime == nil }):
 		// The replacement has to finish in time only if nothing disturbs the office and all are on.
 		site.failf("%s still belongs to the office, %v after %s has begun to replace it", old.ID, timeout, c.name)
 	}
+}
+
+// isOffWithOnlyCopy reports whether a member is off, and may have keys or files that no running member has. The office
+// never removes such a member by itself, since that would erase them.
+func (site *Site) isOffWithOnlyCopy(id machines.ID) bool {
+	return slices.ContainsFunc(site.health().Machines, func(h cluster.MachineHealth) bool {
+		return h.Machine == id && !h.Reachable && (h.OnlyKeys || h.OnlyFiles)
+	})
 }
 
 // revoke removes a machine from the office as the manager would, and counts the removal or the refusal.

@@ -30,6 +30,7 @@ var finds = map[string]script{
 	"two managers that the backup lacks":      {noUsers: true, play: managersThatTheBackupLacks, want: []Action{Restored}},
 	"back from repair and known by address":   {roles: twoManagers, noUsers: true, play: repairedAndKnownByAddress, want: []Action{BackFromRepair}},
 	"back from repair and unknown":            {noUsers: true, play: repairedAndUnknown, want: []Action{Restored}},
+	"a dead computer may have the only key":   {play: replacedAfterARestore, want: []Action{Restored, ComputerRemoved}},
 }
 
 func TestEachFind(t *testing.T) {
@@ -140,6 +141,25 @@ func repairedAndUnknown(site *Site) {
 	if old.registerEntry().ID != "" {
 		site.failf("the restored office knows %s", old.name)
 	}
+}
+
+// A backup has no keys to contacts, so the restored office lacks one that the dead computer may have. That computer
+// outlasts its replacement until the manager removes it.
+func replacedAfterARestore(site *Site) {
+	dead := site.machines[0]
+	old := dead.registerEntry()
+	site.mustSee("an appointment is booked", func() bool {
+		site.sleep(time.Second)
+		return site.book().id != ""
+	})
+	site.backUp()
+	site.lose(dead)
+	site.restore()
+	site.discard(dead)
+	site.readmitStrays()
+	site.mustServe("a restore", 0)
+
+	site.replace(old)
 }
 
 // mustJoinAgain checks that a step gives each of some machines a new ID.
