@@ -10,8 +10,9 @@
 // subpackages:
 //
 //   - draft owns the changes, and validates, rebases and stores them.
-//   - planeditor, newdepartment, guide, sheetimport and holidayfile are the pages. Each owns only its own
-//     state, and reports a change to the draft.
+//   - planeditor, newdepartment, guide, sheetimport and holidayfile have the pages. Each page owns only
+//     its own state, and reports a change to the draft.
+//   - listform is the table and the form from which the pages of planeditor are composed.
 //   - forms describes every list and field of the plan. A new field is added there.
 //   - review, changes, omission and inconsistency are pure functions of plans.
 //   - live is the office's state, preview shows a plan as residents will see it, and controls has what

@@ -10,6 +10,7 @@ import (
 	"okienko/apps/admin/flow/setup/controls"
 	"okienko/apps/admin/flow/setup/forms"
 	"okienko/apps/admin/flow/setup/holidayfile"
+	"okienko/apps/admin/flow/setup/listform"
 	"okienko/apps/admin/flow/setup/planeditor"
 	"okienko/apps/admin/listimport"
 	"okienko/internal/ui/page"
@@ -78,7 +79,7 @@ func TestAColleaguesEntriesOutliveEveryKindOfDraft(t *testing.T) {
 		"typed": func(w *manager) { w.write("services[0].minutes", "12") },
 		"list": func(w *manager) {
 			sheets, _ := listimport.Read([]byte("Sprawa\tMinuty\nPaszport\t12\n"))
-			w.update(page.FileChosen{ID: planeditor.ImportListID}, FileRead{Sheets: sheets})
+			w.update(page.FileChosen{ID: listform.ImportListID}, FileRead{Sheets: sheets})
 			w.press(controls.NextID)
 		},
 		"file": func(w *manager) {

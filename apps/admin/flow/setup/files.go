@@ -7,6 +7,7 @@ import (
 	"okienko/apps/admin/flow/setup/controls"
 	"okienko/apps/admin/flow/setup/forms"
 	"okienko/apps/admin/flow/setup/holidayfile"
+	"okienko/apps/admin/flow/setup/listform"
 	"okienko/apps/admin/flow/setup/planeditor"
 	"okienko/apps/admin/flow/setup/sheetimport"
 	"okienko/apps/admin/flow/tableform"
@@ -64,7 +65,7 @@ func (m *Model) onFileChosen(f page.FileChosen) {
 	switch f.ID {
 	case exportID:
 		m.request(WriteFile{Path: f.Path, Plan: *m.draft.Base()})
-	case importID, planeditor.ImportListID:
+	case importID, listform.ImportListID:
 		m.readFile(f.Path, "")
 	case planeditor.HolidayFileID:
 		m.readHolidays(f.Path, "")

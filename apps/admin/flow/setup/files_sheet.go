@@ -2,7 +2,7 @@ package setup
 
 import (
 	"okienko/apps/admin/flow/setup/forms"
-	"okienko/apps/admin/flow/setup/planeditor"
+	"okienko/apps/admin/flow/setup/listform"
 	"okienko/apps/admin/flow/setup/sheetimport"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
@@ -18,7 +18,7 @@ type ReadCopied struct{}
 
 func (m *Model) chooseListFile() {
 	endings := []string{".xlsx", ".xls", ".ods", ".csv", ".tsv", ".txt"}
-	m.request(page.ChooseFile{ID: planeditor.ImportListID, Title: m.title(importPageID), Folder: m.folder, Endings: endings})
+	m.request(page.ChooseFile{ID: listform.ImportListID, Title: m.title(importPageID), Folder: m.folder, Endings: endings})
 }
 
 // previewSheets opens the preview of a spreadsheet.

@@ -11,8 +11,8 @@ import (
 	"okienko/apps/admin/flow/setup/changes"
 	"okienko/apps/admin/flow/setup/draft"
 	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/listform"
 	"okienko/apps/admin/flow/setup/live"
-	"okienko/apps/admin/flow/setup/planeditor"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
@@ -133,7 +133,7 @@ func TestEveryHitLeadsSomewhere(t *testing.T) {
 
 func TestNoPartOpensInAField(t *testing.T) {
 	w := newManager(t, town())
-	for part, want := range map[string]string{forms.WeekPart: backID, "office": planeditor.TabID + "office"} {
+	for part, want := range map[string]string{forms.WeekPart: backID, "office": listform.TabID + "office"} {
 		w.open(part)
 		if w.page().Focus != want {
 			t.Errorf("%s opens on %q, want %q", part, w.page().Focus, want)

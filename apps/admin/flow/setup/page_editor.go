@@ -4,6 +4,7 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup/controls"
 	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/listform"
 	"okienko/apps/admin/flow/setup/planeditor"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
@@ -12,18 +13,18 @@ import (
 	"okienko/office/plan"
 )
 
-// Package planeditor is the page with a table of items, such as services, beside the selected item's form.
-// This file gives it the draft, carries out what it reports, and adds the controls for the whole plan.
+// Package planeditor has the pages with a table of items, such as services, beside the selected item's form.
+// This file gives them the draft, carries out what they report, and adds the controls for the whole plan.
 
 func (m *Model) editorPage(b *builder.Builder, p *page.Page, env section.Env, onlyFields bool) {
 	facts := m.editorFacts()
 	facts.OnlyFields = onlyFields
-	m.editor.Build(b, p, facts, planeditor.Exits{
-		Report:        m.onEditorResult,
-		AddDepartment: m.beginDepartment,
-		ImportList:    m.chooseListFile,
-		PasteList:     func() { m.awaitFile(ReadCopied{}) },
-	})
+	exits := listform.Exits{
+		Report:     m.onEditorResult,
+		ImportList: m.chooseListFile,
+		PasteList:  func() { m.awaitFile(ReadCopied{}) },
+	}
+	m.editor.Build(m.editor.Begin(b, p, facts, exits), m.beginDepartment)
 	p.Menu = append(p.Menu, m.planActions(b)...)
 
 	if m.draft.HasChanges() && !onlyFields {
@@ -32,12 +33,12 @@ func (m *Model) editorPage(b *builder.Builder, p *page.Page, env section.Env, on
 	}
 }
 
-func (m *Model) editorFacts() planeditor.Facts {
-	return planeditor.Facts{Draft: m.draft, Office: m.office, Lang: m.lang, Folder: m.folder, TypingIn: m.typingIn}
+func (m *Model) editorFacts() listform.Facts {
+	return listform.Facts{Draft: m.draft, Office: m.office, Lang: m.lang, Folder: m.folder, TypingIn: m.typingIn}
 }
 
 // onEditorResult carries out the result of one of the editor's actions.
-func (m *Model) onEditorResult(r planeditor.Result) {
+func (m *Model) onEditorResult(r listform.Result) {
 	if r.Draft != nil {
 		m.draft = *r.Draft
 	}

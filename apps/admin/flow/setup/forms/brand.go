@@ -18,7 +18,7 @@ import (
 func brandsList() List {
 	return List{
 		Path:      "brands",
-		Kind:      "brand",
+		Kind:      BrandKind,
 		IsFixed:   true,
 		IsSingle:  true,
 		IsDerived: true,

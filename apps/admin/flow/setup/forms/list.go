@@ -21,6 +21,7 @@ type Kind string
 // The kinds that some page treats specially. Other lists give their kind as a plain string.
 const (
 	BookingRulesKind  Kind = "booking_rules"
+	BrandKind         Kind = "brand"
 	ClosureKind       Kind = "closure"
 	DepartmentKind    Kind = "department"
 	DeskKind          Kind = "desk"

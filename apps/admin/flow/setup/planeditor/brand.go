@@ -2,6 +2,7 @@ package planeditor
 
 import (
 	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/listform"
 	"okienko/internal/brand"
 	"okienko/internal/text/phrase"
 	"okienko/office/plan"
@@ -10,6 +11,11 @@ import (
 // A brand is a crest and a colour. The office has one, and so may each unit (an institution with its own
 // screens, such as a library). This file has the actions that change them, and brand_page.go draws them.
 // i is an index in forms.Brands: 0 is the office, and the units follow.
+
+// brandState is what the page of brands remembers.
+type brandState struct {
+	awaited ReadCrest // the latest request, until its result arrives
+}
 
 // ReadCrest is an intent to read a picture file as the crest of a unit, or of the office if Unit is
 // empty.
@@ -33,49 +39,50 @@ const minSharpCrestSize = 120
 
 // ReadCrest requests that a file is read as the crest of the selected brand of p. The part with the
 // brands must be shown.
-func (m *Model) ReadCrest(p *plan.Plan, path string) Result {
-	m.crest = ReadCrest{Unit: forms.BrandOwner(p, m.at.Trail[0].Index), Path: path}
-	return Result{Intent: m.crest, Notice: inform(phrase.T("brand.line_reading"))}
+func (m *Model) ReadCrest(p *plan.Plan, path string) listform.Result {
+	m.brand.awaited = ReadCrest{Unit: forms.BrandOwner(p, m.Position().Trail[0].Index), Path: path}
+	return listform.Result{Intent: m.brand.awaited, Notice: listform.Inform(phrase.T("brand.line_reading"))}
 }
 
 // TakeCrest puts a crest into the draft. A brand without a colour also gets the crest's leading colour.
 // The result of any request but the latest is ignored.
-func (m *Model) TakeCrest(f Facts, read CrestRead) Result {
+func (m *Model) TakeCrest(f listform.Facts, read CrestRead) listform.Result {
 	i, exists := forms.IndexByKey(forms.Brands, f.Draft.Plan())[string(read.Unit)]
-	if read.ReadCrest != m.crest || !exists {
-		return Result{}
+	if read.ReadCrest != m.brand.awaited || !exists {
+		return listform.Result{}
 	}
-	m.crest = ReadCrest{}
+	m.brand.awaited = ReadCrest{}
 
 	identity := brand.Of("", read.Crest)
 	picture := identity.CrestOn(brand.White)
 	if picture == nil {
-		return Result{Notice: warn(read.Why)}
+		return listform.Result{Notice: listform.Warn(read.Why)}
 	}
 
 	f.Draft.Edit(f.Office.Time(), func(p *plan.Plan) { *forms.BrandCrest(p, i) = read.Crest })
-	result := Result{Draft: &f.Draft, Notice: inform(phrase.T("brand.line_crest"))}
+	result := listform.Result{Draft: &f.Draft, Notice: listform.Inform(phrase.T("brand.line_crest"))}
 	if *forms.BrandColour(f.Draft.Plan(), i) == "" && identity.ProposedColour().IsSet() {
-		result = m.setColour(f, i, identity.ProposedColour())
-		result.Notice = inform(phrase.T("brand.line_crest_colour"))
+		result = setColour(&m.Model, f, i, identity.ProposedColour())
+		result.Notice = listform.Inform(phrase.T("brand.line_crest_colour"))
 	}
 
 	if max(picture.Rect.Dx(), picture.Rect.Dy()) < minSharpCrestSize {
-		result.Notice = warn(phrase.T("brand.line_small"))
+		result.Notice = listform.Warn(phrase.T("brand.line_small"))
 	}
 	return result
 }
 
-func (m *Model) removeCrest(f Facts, i int) Result {
-	m.crest = ReadCrest{}
-	result := changed(f, func(p *plan.Plan) { *forms.BrandCrest(p, i) = "" })
+// removeCrest removes a brand's crest, and gives up any crest that is still being read.
+func (pg brandPage) removeCrest(i int) listform.Result {
+	pg.own.awaited = ReadCrest{}
+	result := pg.Edited(func(p *plan.Plan) { *forms.BrandCrest(p, i) = "" })
 	result.Focus = CrestID
 	return result
 }
 
 // setColour gives a brand a colour, in place of whatever was typed into the field of its code.
-func (m *Model) setColour(f Facts, i int, c brand.Colour) Result {
-	m.form.typed = nil
+func setColour(form *listform.Model, f listform.Facts, i int, c brand.Colour) listform.Result {
+	form.ForgetTyped()
 	f.Draft.ForgetInputs(forms.Brands.Item(i) + ".colour")
-	return changed(f, func(p *plan.Plan) { *forms.BrandColour(p, i) = forms.PlanColour(c) })
+	return f.Edited(func(p *plan.Plan) { *forms.BrandColour(p, i) = forms.PlanColour(c) })
 }

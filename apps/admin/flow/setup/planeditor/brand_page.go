@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/listform"
 	"okienko/apps/admin/flow/setup/preview"
 	"okienko/internal/brand"
 	"okienko/internal/text/phrase"
@@ -20,90 +21,98 @@ import (
 // SwatchesID is the ID of the choice of colours.
 const SwatchesID = "swatches"
 
-func (pb *pageBuilder) brandPage(i int) {
-	const formShare = 0.42 // of the page's width
-	pb.page.LeftShare = formShare
-	pb.page.Focus = TabID + forms.BrandPart
+// brandPage is the selected brand's controls beside its preview.
+type brandPage struct {
+	*listform.Page
+	own *brandState
+}
 
-	if len(pb.plan.Units) > 0 {
-		pb.ownerSelect(i)
+func (pg brandPage) draw() {
+	i := pg.Index
+	pg.Tabs()
+
+	const formShare = 0.42 // of the page's width
+	pg.Out.LeftShare = formShare
+	pg.Out.Focus = listform.TabID + forms.BrandPart
+
+	if len(pg.Plan.Units) > 0 {
+		pg.ownerSelect(i)
 	}
 
 	const crestField, colourField = 0, 1
-	fields := forms.Brands.Form(pb.plan, i)
-	errs := pb.mistakes().byField(fields)
-	pb.crestControls(i, errs[crestField])
-	pb.swatchChoice(i)
+	fields := pg.WithErrors(forms.Brands.Form(pg.Plan, i)...)
+	pg.crestControls(i, fields[crestField].Error)
+	pg.swatchChoice(i)
 
-	code := pb.control(fields[colourField])
+	code := pg.Control(fields[colourField])
 	code.Text = phrase.T("brand.code")
 	code.Empty = phrase.Literal("#rrggbb")
-	code.Error = errs[colourField]
 
 	hint := "brand.shades"
-	colour, _ := pb.plan.BrandOf(forms.BrandOwner(pb.plan, i))
+	colour, _ := pg.Plan.BrandOf(forms.BrandOwner(pg.Plan, i))
 	if brand.ResemblesCallColour(color.RGBA(brand.ParseColour(colour))) { // it resembles the amber that marks calls
 		hint = "brand.amber"
 	}
-	pb.Add(page.Block{Kind: page.SecondaryText, ID: "shades", Text: phrase.T(hint)})
+	pg.Add(page.Block{Kind: page.SecondaryText, ID: "shades", Text: phrase.T(hint)})
 
-	pb.page.Right = brandPreview(pb.previewer(), i)
+	pg.Out.Right = brandPreview(previewer(pg.Page), i)
 }
 
 // ownerSelect adds the drop-down that chooses between the office and its units.
-func (pb *pageBuilder) ownerSelect(selected int) {
+func (pg brandPage) ownerSelect(selected int) {
 	l := forms.Brands
 	var options []builder.Option
-	for i := range l.Size(pb.plan) {
+	for i := range l.Size(pg.Plan) {
 		options = append(options, builder.Option{
 			ID:    l.Item(i),
-			Label: l.Row(pb.plan, i, pb.Lang).Text,
+			Label: l.Row(pg.Plan, i, pg.Lang).Text,
 			On:    i == selected,
 			Choose: func() {
 				if i != selected {
-					pb.state.selectItem(l, i)
+					pg.State.SelectItem(l, i)
 				}
 			},
 		})
 	}
-	pb.Select(forms.BrandPart, "brand.whose", options)
+	pg.Select(forms.BrandPart, "brand.whose", options)
 }
 
 // crestControls adds the buttons that choose and remove the crest of brand i, and the crest's
 // error, if any.
-func (pb *pageBuilder) crestControls(i int, errText phrase.Text) {
+func (pg brandPage) crestControls(i int, errText phrase.Text) {
 	hint := "brand.crest_hint"
 	dialog := page.ChooseFile{
 		ID:      CrestID,
 		Title:   phrase.T("setup.field.crest"),
-		Folder:  pb.Folder,
+		Folder:  pg.Folder,
 		Endings: []string{".svg", ".png", ".jpg", ".jpeg", ".gif", ".webp"},
 	}
-	buttons := []screen.Item{pb.button(CrestID, "brand.do_choose", "document", func() Result { return Result{Intent: dialog} })}
-	if *forms.BrandCrest(pb.plan, i) != "" {
-		buttons = append(buttons, pb.button("remove_crest", "brand.do_remove", "cross", func() Result { return pb.state.removeCrest(pb.Facts, i) }))
-	} else if i > 0 && pb.plan.Crest != "" {
+	chooseFile := func() listform.Result { return listform.Result{Intent: dialog} }
+	buttons := []screen.Item{pg.ActionButton(CrestID, "brand.do_choose", "document", chooseFile)}
+	if *forms.BrandCrest(pg.Plan, i) != "" {
+		buttons = append(buttons, pg.ActionButton("remove_crest", "brand.do_remove", "cross", func() listform.Result { return pg.removeCrest(i) }))
+	} else if i > 0 && pg.Plan.Crest != "" {
 		hint = "brand.crest_of_office"
 	}
 
-	pb.Add(page.Block{Kind: page.Lead, ID: "crest", Text: phrase.T("brand.crest"), Hint: phrase.T(hint)})
-	pb.Actions(forms.ItemPath("brands", i)+".crest", buttons...)
+	pg.Add(page.Block{Kind: page.Lead, ID: "crest", Text: phrase.T("brand.crest"), Hint: phrase.T(hint)})
+	pg.Actions(forms.ItemPath("brands", i)+".crest", buttons...)
 	if !errText.Empty() {
-		pb.Note(page.Warning, errText).ID = "crest fault"
+		pg.Note(page.Warning, errText).ID = "crest fault"
 	}
 }
 
 // swatchChoice adds the choice of colours for brand i.
-func (pb *pageBuilder) swatchChoice(i int) {
-	swatches := swatchesOf(pb.plan, i)
-	current := brand.ParseColour(*forms.BrandColour(pb.plan, i))
-	b := pb.Choice(SwatchesID, "setup.field.colour", builder.Map(swatches, func(one swatch) builder.Option {
-		choose := func() { pb.exits.Report(pb.state.setColour(pb.Facts, i, one.colour)) }
+func (pg brandPage) swatchChoice(i int) {
+	swatches := swatchesOf(pg.Plan, i)
+	current := brand.ParseColour(*forms.BrandColour(pg.Plan, i))
+	b := pg.Choice(SwatchesID, "setup.field.colour", builder.Map(swatches, func(one swatch) builder.Option {
+		choose := func() { pg.Report(setColour(pg.State, pg.Facts, i, one.colour)) }
 		return builder.Option{Label: one.name, On: one.colour == current, Choose: choose}
 	}))
 	b.Swatches = builder.Map(swatches, func(one swatch) brand.Colour { return one.colour })
 	if i > 0 { // a unit without a colour has the office's
-		b.Swatches[0] = brand.ParseColour(pb.plan.Colour)
+		b.Swatches[0] = brand.ParseColour(pg.Plan.Colour)
 	}
 }
 

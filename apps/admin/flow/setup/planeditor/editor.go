@@ -1,86 +1,93 @@
-// Package planeditor is the page on which services, departments, desks, people and the other parts of an
-// office's configuration, its plan, are edited. It shows a table of items beside the selected item's
-// form, both as package forms describes them.
+// Package planeditor has the pages on which services, departments, desks, people and the other parts of
+// an office's configuration, its plan, are edited.
 //
-// The [Model] holds only the selection and the state of the form. The plan is in a draft, which the
-// page gets among its [Facts]. Each control is bound to an action: a method of the model that changes
-// the model, and returns everything else as a [Result]. The actions are in selection.go, items.go and
-// fields.go. The other files only draw, or have the controls of one kind of item.
+// Each page has a file, such as services.go. It composes the page from the table and the form of package
+// listform, and adds its own notes and preview. A page sees only the selection and its own state. It
+// changes the draft by reporting a [listform.Result].
+//
+// The fields of a form are not here, but in package forms. entrylinks.go and previews.go have blocks that
+// several pages show.
 package planeditor
 
 import (
-	"okienko/apps/admin/flow/section"
-	"okienko/apps/admin/flow/setup/controls"
-	"okienko/apps/admin/flow/setup/draft"
 	"okienko/apps/admin/flow/setup/forms"
-	"okienko/apps/admin/flow/setup/live"
-	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
+	"okienko/apps/admin/flow/setup/listform"
 	"okienko/office/plan"
 )
 
-// Model is the page's own state. It is a value: changing a copy leaves the original as it was.
+// Model is the state of the pages. It is a value: changing a copy leaves the original as it was.
 type Model struct {
-	at      forms.Position                     // the part that is shown, and its selected item
-	visited map[section.NavItem]forms.Position // where the user left each item of the sidebar
+	listform.Model // the selection, which decides the page
 
-	// These two stay from item to item, which helps whoever translates a list.
-	langTab    int  // the tab of the language that names show; 0 is the office's
-	isUnfolded bool // forms show their rare fields
-
-	form  formState
-	crest ReadCrest // the request whose result is awaited
+	// Each of these belongs to one page. The other pages remember nothing.
+	brand        brandState
+	bookingRules bookingRulesState
+	daysOff      daysOffState
 }
 
-// formState is what the page remembers about the selected item's form. Selecting another item clears it.
-type formState struct {
-	typed          page.Fields    // texts exactly as they were typed, by field ID
-	visited        []string       // the IDs of the fields that the focus has left
-	newItem        string         // the item's path if it was just added, which defers its errors
-	dayCopies      int            // how many items were appended for the further days of its date
-	untickedOffers []plan.OfferID // the offers that the shared horizon field leaves alone
+// New returns the model at the first part of the plan.
+func New() Model { return Model{Model: listform.New()} }
+
+// Build draws the page for the kind of the selected list. addDepartment opens the form for a new
+// department, which is in another package.
+func (m *Model) Build(pg *listform.Page, addDepartment func()) {
+	switch pg.List.Kind {
+	case forms.ServiceKind:
+		servicesPage{pg}.draw()
+	case forms.TileKind:
+		kioskMenuPage(pg)
+	case forms.OfferKind:
+		offersPage{pg}.draw()
+	case forms.BookingRulesKind:
+		bookingRulesPage{pg, &m.bookingRules}.draw()
+	case forms.DepartmentKind:
+		departmentsPage(pg, addDepartment)
+	case forms.DeskKind:
+		desksPage(pg)
+	case forms.HallKind, forms.KioskPlaceKind:
+		placesPage(pg)
+	case forms.SiteKind:
+		sitesPage(pg)
+	case forms.UnitKind:
+		unitsPage(pg)
+	case forms.WeekKind:
+		weekPage(pg)
+	case forms.HolidaysKind:
+		holidaysPage(pg)
+	case forms.ClosureKind:
+		daysOffPage{pg, &m.daysOff}.draw()
+	case forms.OfficeKind:
+		officePage(pg)
+	case forms.BrandKind:
+		brandPage{pg, &m.brand}.draw()
+	case forms.PrivacyKind:
+		privacyPage(pg)
+	case forms.RulesKind:
+		rulesPage(pg)
+	case forms.PronunciationKind:
+		pronunciationPage(pg)
+	default:
+		plainPage(pg)
+	}
 }
 
-// New returns the page at the first part of the plan.
-func New() Model { return Model{at: forms.StartOf(forms.Parts[0], new(plan.Plan))} }
-
-// Facts is what the page needs to know. An action edits its own copy of the draft, and returns it.
-type Facts struct {
-	Draft    draft.Draft
-	Office   live.Office
-	Lang     string // of the window
-	Folder   string // where file dialogs begin
-	TypingIn string // the ID of the field that the user is typing in, whose errors are deferred
-
-	// OnlyFields is set when the page is built just to handle a typed letter. What is costly to build
-	// is then left out.
-	OnlyFields bool
+// plainPage shows a list that needs only its table and form, such as people, roles or a desk's weights.
+// To give such a list more, add a page for its kind.
+func plainPage(pg *listform.Page) {
+	pg.ItemTable(listform.Table{})
+	if pg.HasItem {
+		pg.ItemBesideTable(listform.Form{})
+	}
 }
 
-// Intent is a side effect that the page requests.
-type Intent = any
-
-// Result is what an action does beyond the page's own state. Each field is optional.
-type Result struct {
-	Draft     *draft.Draft // the draft with the action's change
-	IsNewView bool         // another part or list is shown now
-	Focus     string       // the ID of the control that gets the keyboard focus
-	Notice    page.StatusLine
-	Intent    Intent
+// Restart adapts the pages to a plan that has replaced the edited one, as after discarding the draft.
+func (m *Model) Restart(p *plan.Plan) {
+	m.brand = brandState{}
+	m.Model.Restart(p)
 }
 
-// Exits is how the page reports what the user has done.
-type Exits struct {
-	Report func(Result)
-
-	// These begin tasks that have pages of their own.
-	AddDepartment, ImportList, PasteList func()
+// Follow adapts the pages to a colleague's changes; see [listform.Model.Follow].
+func (m *Model) Follow(before, p *plan.Plan, typingIn string, isShown bool) listform.Result {
+	m.daysOff = daysOffState{} // the copies need no longer be the last days of their list
+	return m.Model.Follow(before, p, typingIn, isShown)
 }
-
-func inform(text phrase.Text) page.StatusLine { return page.StatusLine{Text: text} }
-func warn(text phrase.Text) page.StatusLine {
-	return page.StatusLine{Severity: page.Warning, Text: text}
-}
-
-// editedLang returns the language of the names that the forms of p show.
-func (m *Model) editedLang(p *plan.Plan) string { return controls.TabLang(p.Lang(), m.langTab) }

@@ -6,7 +6,7 @@ import (
 
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup/changes"
-	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/listform"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -27,32 +27,6 @@ type datedFields struct {
 	// appointments (access).
 	hours, room, access bool
 	bookings            bool // the item is a service that can be booked
-}
-
-// datedFieldsOf describes item i of the list of a kind. It returns the zero value for a kind that
-// the calendar does not affect.
-func datedFieldsOf(p *plan.Plan, kind forms.Kind, i int) datedFields {
-	switch kind {
-	case forms.WeekKind:
-		return datedFields{who: plan.Subjects{Office: true}, hours: true}
-	case forms.SiteKind:
-		return datedFields{who: plan.Subjects{Sites: []plan.SiteID{p.Sites[i].ID}}, hours: true}
-	case forms.UnitKind:
-		return datedFields{who: plan.Subjects{Units: []plan.UnitID{p.Units[i].ID}}, hours: true}
-	case forms.DepartmentKind:
-		return datedFields{who: plan.Subjects{Departments: []plan.DepartmentID{p.Departments[i].ID}}, hours: true, room: true}
-	case forms.ServiceKind:
-		return datedFields{
-			who:        plan.Subjects{Services: []plan.ServiceID{p.Services[i].ID}},
-			department: p.Services[i].Department,
-			hours:      true,
-			access:     true,
-			bookings:   p.TakesBookings(p.Services[i].ID),
-		}
-	case forms.DeskKind:
-		return datedFields{who: plan.Subjects{Desks: []plan.DeskID{p.Desks[i].ID}}, department: p.Desks[i].Department, room: true}
-	}
-	return datedFields{}
 }
 
 // sharesAny reports whether a and b have an element in common.
@@ -101,60 +75,60 @@ func (f datedFields) isOverriddenBy(e *plan.CalendarEntry) bool {
 // maxOverrideNotes limits the entries that are named, so that the form stays in sight.
 const maxOverrideNotes = 2
 
-// entryLinks adds the buttons that begin a new calendar entry for item i.
-func (pb *pageBuilder) entryLinks(l forms.List, i int) {
-	dated := datedFieldsOf(pb.plan, l.Kind, i)
-	if pb.OnlyFields || dated.who.IsZero() {
-		return
-	}
-	isService := l.Kind == forms.ServiceKind
-	if edit.IsNew(l.Key(pb.plan, i)) { // an entry cannot name an item that is only in the draft
+// entryLink describes a button that begins a new calendar entry.
+type entryLink struct {
+	id, label string
+	entry     plan.CalendarEntry // without its subject
+}
+
+var (
+	seasonLink = entryLink{"dated_season", "usual.do_season", plan.CalendarEntry{What: plan.OfferedOnly}}
+	hoursLink  = entryLink{"dated_hours", "usual.do_hours", plan.CalendarEntry{What: plan.OtherHours}}
+	roomLink   = entryLink{"dated_room", "usual.do_room", plan.CalendarEntry{What: plan.OtherRoom}}
+)
+
+// entryLinks adds the buttons that begin a new calendar entry for the selected item, who.
+func entryLinks(pg *listform.Page, who plan.Subjects, links ...entryLink) {
+	if edit.IsNew(pg.List.Key(pg.Plan, pg.Index)) { // an entry cannot name an item that is only in the draft
 		return
 	}
 
-	var links []screen.Item
-	if isService {
-		links = append(links, pb.entryButton("dated_season", "usual.do_season", plan.CalendarEntry{What: plan.OfferedOnly, Who: dated.who}))
+	var buttons []screen.Item
+	for _, link := range links {
+		link.entry.Who = who
+		buttons = append(buttons, entryButton(pg, link.id, link.label, link.entry))
 	}
-	if dated.hours && (!isService || pb.state.isUnfolded) { // a service's hours are folded too
-		links = append(links, pb.entryButton("dated_hours", "usual.do_hours", plan.CalendarEntry{What: plan.OtherHours, Who: dated.who}))
-	}
-	if dated.room {
-		links = append(links, pb.entryButton("dated_room", "usual.do_room", plan.CalendarEntry{What: plan.OtherRoom, Who: dated.who}))
-	}
-
-	pb.SmallPrint(phrase.T("usual.later"))
-	pb.Actions("dated", links...)
+	pg.SmallPrint(phrase.T("usual.later"))
+	pg.Actions("dated", buttons...)
 }
 
 // overrideNotes adds a note for each current or coming entry that overrides a value of an item's
 // form, the earliest first.
-func (pb *pageBuilder) overrideNotes(l forms.List, item int) {
+func overrideNotes(pg *listform.Page, dated datedFields) {
 	var found []plan.CalendarEntry
-	dated := datedFieldsOf(pb.plan, l.Kind, item)
-	today := pb.Office.Today()
-	for i := range pb.base.Calendar {
-		if e := &pb.base.Calendar[i]; dated.isOverriddenBy(e) && !e.When.EndsBefore(today) {
+	today := pg.Office.Today()
+	for i := range pg.Base.Calendar {
+		if e := &pg.Base.Calendar[i]; dated.isOverriddenBy(e) && !e.When.EndsBefore(today) {
 			found = append(found, *e)
 		}
 	}
 
 	slices.SortStableFunc(found, func(a, b plan.CalendarEntry) int { return a.When.Bounds().From.Compare(b.When.Bounds().From) })
 	for _, e := range found[:min(len(found), maxOverrideNotes)] {
-		pb.Add(page.Block{
+		pg.Add(page.Block{
 			Kind:  page.Note,
 			ID:    "override " + string(e.ID),
 			Glyph: "calendar",
-			Text:  phrase.T("usual.overridden", "Entry", changes.EntryText(pb.base, e, today, pb.Lang)),
-			Items: []screen.Item{pb.entryButton("entry "+string(e.ID), "usual.do_entry", e)},
+			Text:  phrase.T("usual.overridden", "Entry", changes.EntryText(pg.Base, e, today, pg.Lang)),
+			Items: []screen.Item{entryButton(pg, "entry "+string(e.ID), "usual.do_entry", e)},
 		})
 	}
 	if more := len(found) - maxOverrideNotes; more > 0 {
-		pb.SmallPrint(phrase.T("usual.more_entries", "Number", strconv.Itoa(more)))
+		pg.SmallPrint(phrase.T("usual.more_entries", "Number", strconv.Itoa(more)))
 	}
 }
 
 // entryButton returns a button that opens e in the calendar's editor.
-func (pb *pageBuilder) entryButton(id, label string, e plan.CalendarEntry) screen.Item {
-	return pb.intentButton(id, label, section.OpenCalendarEntry{Entry: e})
+func entryButton(pg *listform.Page, id, label string, e plan.CalendarEntry) screen.Item {
+	return pg.IntentButton(id, label, section.OpenCalendarEntry{Entry: e})
 }

@@ -3,6 +3,7 @@ package planeditor
 import (
 	"okienko/apps/admin/flow/setup/forms"
 	"okienko/apps/admin/flow/setup/inconsistency"
+	"okienko/apps/admin/flow/setup/listform"
 	"okienko/apps/admin/flow/setup/preview"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -10,30 +11,38 @@ import (
 	"okienko/office/plan"
 )
 
-// An office is closed on public holidays, which are either Poland's or a list of its own. This file draws
-// what follows the forms of those holidays.
+// An office is closed on public holidays, which are either Poland's or a list of its own. The page of that
+// list is in holidays_daysoff.go.
 
 // HolidayFileID is the ID of the button that reads a calendar file, and of its dialog.
 const HolidayFileID = "holiday_file"
 
-// holidayNotes warns if the holidays run out, offers to read them from a file, and lists the coming ones.
-func (pb *pageBuilder) holidayNotes() {
-	today := pb.Office.Today()
-	if why := inconsistency.HolidayWarning(pb.plan, today); !why.Empty() {
-		pb.Note(page.Warning, why).ID = "holidays_end"
+// holidaysPage asks which holidays apply. It warns if they run out, offers to read them from a file, and
+// lists the coming ones.
+func holidaysPage(pg *listform.Page) {
+	pg.SingleForm()
+	hoursHeader(pg)
+	if pg.OnlyFields {
+		return
+	}
+
+	today := pg.Office.Today()
+	if why := inconsistency.HolidayWarning(pg.Plan, today); !why.Empty() {
+		pg.Note(page.Warning, why).ID = "holidays_end"
 	}
 
 	dialog := page.ChooseFile{
 		ID:      HolidayFileID,
 		Title:   phrase.T("setup.page.holidays"),
-		Folder:  pb.Folder,
+		Folder:  pg.Folder,
 		Endings: []string{".ics", ".ical", ".txt"},
 	}
-	pb.Actions("holiday_actions", pb.button(HolidayFileID, "holidays.do_read", "document", func() Result { return Result{Intent: dialog} }))
+	chooseFile := func() listform.Result { return listform.Result{Intent: dialog} }
+	pg.Actions("holiday_actions", pg.ActionButton(HolidayFileID, "holidays.do_read", "document", chooseFile))
 
-	if rows := comingHolidays(pb.plan, today, pb.Lang); rows != nil {
-		pb.SmallPrint(phrase.T("setup.holidays_known"))
-		pb.Add(page.Block{Kind: page.LabelValues, ID: "holidays", Rows: rows})
+	if rows := comingHolidays(pg.Plan, today, pg.Lang); rows != nil {
+		pg.SmallPrint(phrase.T("setup.holidays_known"))
+		pg.Add(page.Block{Kind: page.LabelValues, ID: "holidays", Rows: rows})
 	}
 }
 
@@ -55,13 +64,4 @@ func comingHolidays(p *plan.Plan, today calendar.Date, lang string) (rows []page
 		rows = append(rows, row)
 	}
 	return rows
-}
-
-// pastDaysNote warns if all the days that were typed for a new holiday are in the past.
-func (pb *pageBuilder) pastDaysNote() {
-	today := pb.Office.Today()
-	days := pb.state.typedDays(pb.state.form.newItem, today)
-	if days != nil && days[len(days)-1].Before(today) {
-		pb.Add(preview.PastNote(days[0], days[len(days)-1]))
-	}
 }

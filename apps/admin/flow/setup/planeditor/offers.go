@@ -1,108 +1,112 @@
 package planeditor
 
 import (
-	"maps"
-	"slices"
-	"strings"
-
 	"okienko/apps/admin/flow/setup/controls"
 	"okienko/apps/admin/flow/setup/forms"
-	"okienko/internal/text/i18n"
+	"okienko/apps/admin/flow/setup/listform"
+	"okienko/apps/admin/flow/setup/omission"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/plan"
 )
 
-// An offer defines the times at which some services can be booked. Its horizon is how many days ahead
-// residents can book. This file draws the preview of an offer, and the one field among the rules for all
-// appointments that sets the horizon of several offers at once.
+// An offer defines the times at which some services can be booked. The table of offers ends with a row
+// for the rules of all appointments, whose page is in bookingrules.go.
 
-// offerExtras shows what can be booked under offer i, unless the offer is invalid.
-func (pb *pageBuilder) offerExtras(i int) {
-	if !forms.HasProblemAt(pb.Draft.Problems(), forms.ItemPath("appointments", i)) {
-		offer := pb.plan.Appointments[i]
-		pb.SmallPrint(phrase.T("setup.looks_room"))
-		pb.AddAll(pb.previewer().ComingDays(offer)...)
-		pb.AddAll(pb.previewer().FirstTimes(offer)...)
+// offersPage is the table of offers beside the selected offer's form.
+type offersPage struct{ *listform.Page }
+
+func (pg offersPage) draw() {
+	if !pg.HasItem { // without the row of the rules, the empty table says how to begin
+		pg.ItemTable(listform.Table{Hidden: forms.BookingRulesKind})
+		return
 	}
-	pb.SmallPrint(phrase.T("setup.offer_hint"))
+	offer := &pg.Plan.Appointments[pg.Index]
+
+	pg.ItemTable(listform.Table{})
+	pg.ItemHeading()
+	pg.ItemForm(listform.Form{AddField: pg.field})
+
+	// The form fills the whole column, so the rest goes under the table.
+	pg.UseColumn(&pg.Out.Left)
+	pendingNote(pg.Page, offer)
+	pg.whoFollows(offer)
+	pg.OmissionNotes(pg.linkToWebAddress)
+	if !pg.OnlyFields {
+		pg.bookableTimes(*offer)
+	}
 }
 
-// horizonControls adds the field of the horizon. If there are several offers, it follows a drop-down in
-// which the user ticks the offers that the field sets.
-func (pb *pageBuilder) horizonControls(f forms.Field, errText phrase.Text) {
-	if len(pb.plan.Appointments) > 1 {
-		ticked := pb.horizonOffers()
-		f = forms.WithoutOffers(f, pb.state.form.untickedOffers)
-		if ticked == 0 && pb.textOf(f) != "" {
-			errText = phrase.T("bookingrules.fault_no_offer")
-		}
-	}
-
-	control := pb.control(f)
-	control.Error = errText
-	control.Hint = horizonsText(pb.plan, pb.Lang)
-}
-
-// horizonOffers adds the drop-down of offers, and returns how many are ticked.
-func (pb *pageBuilder) horizonOffers() (ticked int) {
-	dropDown := controls.DropDown{
-		ID:     "rules.horizon_offers",
-		Label:  phrase.T("bookingrules.which_offers"),
-		Choose: func(id string) { pb.exits.Report(pb.state.tickOffer(pb.Facts, plan.OfferID(id))) },
-	}
-	for _, o := range pb.plan.Appointments {
-		days := phrase.Plural("common.by_days", o.Filled().Horizon)
-		dropDown.Options = append(dropDown.Options, forms.Option{ID: string(o.ID), Text: forms.OfferName(pb.plan, o, pb.Lang), Description: days})
-		if !slices.Contains(pb.state.form.untickedOffers, o.ID) {
-			dropDown.Chosen = append(dropDown.Chosen, string(o.ID))
-		}
-	}
-
-	b := dropDown.Add(pb.Builder, pb.Lang)
-	b.MultiSelect = true
-	b.Empty = phrase.T("setup.none_chosen")
-	return len(dropDown.Chosen)
-}
-
-// tickOffer ticks or unticks an offer. That changes no horizon: what was typed so far stays in the draft,
-// and the field starts afresh for the offers that are ticked now.
-func (m *Model) tickOffer(f Facts, id plan.OfferID) Result {
-	unticked := slices.Clone(m.form.untickedOffers)
-	if i := slices.Index(unticked, id); i >= 0 {
-		m.form.untickedOffers = slices.Delete(unticked, i, i+1)
+func (pg offersPage) field(f listform.Field) {
+	if f.Role == forms.OfferFirstDay {
+		firstDayControl(pg.Page, f, &pg.Plan.Appointments[pg.Index])
 	} else {
-		m.form.untickedOffers = append(unticked, id)
+		pg.AddField(f)
 	}
-
-	m.form.typed = nil
-	f.Draft.Settle()
-	return Result{Draft: &f.Draft}
 }
 
-// horizonsText lists horizons that differ, as in "Weddings: 180 days. The others: 30 days." The
-// largest group of offers comes last. The text is empty if all offers have the same horizon.
-func horizonsText(p *plan.Plan, lang string) phrase.Text {
-	groups := forms.OffersByHorizon(p.Appointments)
-	if len(groups) < 2 {
-		return phrase.Text{}
+// linkToWebAddress adds a remedy to the note that online booking needs a web address.
+func (pg offersPage) linkToWebAddress(lack omission.Kind, note *page.Block) {
+	if lack == omission.NoWebAddress {
+		note.Items = []screen.Item{onlineButton(pg.Page)}
+	}
+}
+
+// bookableTimes shows what can be booked under the selected offer, unless the offer is invalid.
+func (pg offersPage) bookableTimes(offer plan.Offer) {
+	if !forms.HasProblemAt(pg.Draft.Problems(), pg.List.Item(pg.Index)) {
+		pg.SmallPrint(phrase.T("setup.looks_room"))
+		pg.AddAll(previewer(pg.Page).ComingDays(offer)...)
+		pg.AddAll(previewer(pg.Page).FirstTimes(offer)...)
+	}
+	pg.SmallPrint(phrase.T("setup.offer_hint"))
+}
+
+// whoFollows asks whether changed times are for all the services of a shared offer, or only for one.
+func (pg offersPage) whoFollows(o *plan.Offer) {
+	origin, existed := forms.Origin(pg.Base, pg.Plan, o)
+	if !existed || len(o.Services) < 2 || o.Times() == origin.Times() {
+		return
 	}
 
-	horizons := slices.Sorted(maps.Keys(groups))
-	slices.SortStableFunc(horizons, func(a, b int) int { return len(groups[a]) - len(groups[b]) })
-
-	var sentences []string
-	for k, days := range horizons {
-		var names []string
-		for _, o := range groups[days] {
-			names = append(names, i18n.Localize(lang, forms.OfferName(p, o, lang)))
-		}
-
-		isLargest := k == len(horizons)-1
-		if isLargest && len(names) > 1 {
-			names = []string{i18n.Localize(lang, phrase.T("bookingrules.others"))}
-		}
-		sentences = append(sentences, strings.Join(names, ", ")+": "+i18n.Localize(lang, phrase.Plural("common.by_days", days))+".")
+	const allID = "*" // no service has this ID
+	options := []forms.Option{{ID: allID, Text: phrase.T("bookingrules.all_follow")}}
+	for _, id := range o.Services {
+		name := forms.ServiceName(pg.Plan, id, pg.Lang)
+		options = append(options, forms.Option{ID: string(id), Text: phrase.T("bookingrules.only_follows", "Name", name)})
 	}
 
-	return phrase.Literal(strings.Join(sentences, " "))
+	choose := func(id string) {
+		if id != allID {
+			pg.Report(pg.changeOnly(plan.ServiceID(id), origin))
+		}
+	}
+	controls.DropDown{
+		ID:      "who_follows",
+		Label:   phrase.T("bookingrules.who_follows"),
+		Options: options,
+		Chosen:  []string{allID},
+		Choose:  choose,
+	}.Add(pg.Builder, pg.Lang)
+}
+
+// changeOnly moves a service to an offer of its own, which gets the changed times, and opens that offer.
+// The other services go back to the times of origin, the selected offer as it is in force.
+func (pg offersPage) changeOnly(id plan.ServiceID, origin plan.Offer) listform.Result {
+	n := pg.Index
+	edited := pg.Draft
+	edited.ForgetInputs(pg.List.Item(n))
+	edited.Edit(pg.Office.Time(), func(p *plan.Plan) {
+		splitOffer(p, n, id, p.Appointments[n].Minutes)
+
+		rest := &p.Appointments[n]
+		rest.Hours, rest.WhenOpen, rest.Minutes = origin.Hours, origin.WhenOpen, origin.Minutes
+		rest.From, rest.Before = origin.From, origin.Before
+	})
+
+	p := edited.Plan()
+	result := pg.State.GoTo(p, pg.List.Item(len(p.Appointments)-1))
+	result.Draft = &edited
+	return result
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/listform"
+	"okienko/apps/admin/flow/setup/omission"
 	"okienko/internal/text/hourstext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
@@ -59,18 +61,18 @@ func madeRoomNotes(beforeChoice, p *plan.Plan, i int, lang string) (notes []page
 }
 
 // timesNotes names the bookable times that the service is about to get, each with a button that opens them.
-func (pb *pageBuilder) timesNotes(i int, beforeChoice *plan.Plan) {
-	s := &pb.plan.Services[i]
-	if n := forms.FirstOffer(pb.plan, s.ID); n >= 0 && isUnreviewed(pb.base, beforeChoice, s, pb.plan.Appointments[n]) {
-		open := pb.linkButton("show_times", "setup.part.appointments", forms.ItemPath("appointments", n))
-		pb.Add(page.Block{Kind: page.Note, ID: "new_times", Text: phrase.T("usual.new_times"), Items: []screen.Item{open}})
+func (pg servicesPage) timesNotes(i int, beforeChoice *plan.Plan) {
+	s := &pg.Plan.Services[i]
+	if n := forms.FirstOffer(pg.Plan, s.ID); n >= 0 && isUnreviewed(pg.Base, beforeChoice, s, pg.Plan.Appointments[n]) {
+		open := pg.LinkButton("show_times", "setup.part.appointments", forms.ItemPath("appointments", n))
+		pg.Add(page.Block{Kind: page.Note, ID: "new_times", Text: phrase.T("usual.new_times"), Items: []screen.Item{open}})
 	}
 
-	for n, offer := range pb.plan.Appointments {
-		if isNewlyShared(pb.base, s.ID, offer) {
-			open := pb.linkButton("show_inherited "+strconv.Itoa(n), "setup.part.appointments", forms.ItemPath("appointments", n))
-			text := sharedTimesText(pb.plan, s.ID, offer, pb.Lang)
-			pb.Add(page.Block{Kind: page.Note, ID: "inherited_times " + strconv.Itoa(n), Text: text, Items: []screen.Item{open}})
+	for n, offer := range pg.Plan.Appointments {
+		if isNewlyShared(pg.Base, s.ID, offer) {
+			open := pg.LinkButton("show_inherited "+strconv.Itoa(n), "setup.part.appointments", forms.ItemPath("appointments", n))
+			text := sharedTimesText(pg.Plan, s.ID, offer, pg.Lang)
+			pg.Add(page.Block{Kind: page.Note, ID: "inherited_times " + strconv.Itoa(n), Text: text, Items: []screen.Item{open}})
 		}
 	}
 }
@@ -105,12 +107,12 @@ func sharedTimesText(p *plan.Plan, id plan.ServiceID, offer plan.Offer, lang str
 
 // askIfByAppointment turns the note that the service has no tile into the question whether it is by
 // appointment only. Before a service could be marked in that way, offices left out its tile instead.
-func (pb *pageBuilder) askIfByAppointment(note *page.Block, i int) {
-	if forms.AccessOf(pb.plan, i) != plan.BothWays {
+func (pg servicesPage) askIfByAppointment(lack omission.Kind, note *page.Block) {
+	if lack != omission.NoTile || forms.AccessOf(pg.Plan, pg.Index) != plan.BothWays {
 		return
 	}
 
-	mark := func(p *plan.Plan) { forms.SetAccess(pb.base, p, i, plan.AppointmentsOnly) }
+	mark := func(p *plan.Plan) { forms.SetAccess(pg.Base, p, pg.Index, plan.AppointmentsOnly) }
 	note.Text = phrase.T("usual.no_tile")
-	note.Items = []screen.Item{pb.button("by_appointment", "common.yes", "", func() Result { return changed(pb.Facts, mark) })}
+	note.Items = []screen.Item{pg.ActionButton("by_appointment", "common.yes", "", func() listform.Result { return pg.Edited(mark) })}
 }

@@ -1,4 +1,4 @@
-package planeditor
+package listform
 
 import (
 	"maps"
@@ -50,7 +50,7 @@ func (m *Model) show(p *plan.Plan, at forms.Position) Result {
 // GoTo shows the item or field at a path, such as "services[2].minutes".
 func (m *Model) GoTo(p *plan.Plan, path string) Result {
 	if forms.IsCalendarPath(path) {
-		return showCalendar()
+		return ShowCalendar()
 	}
 	at, found := forms.Locate(p, path)
 	if !found {
@@ -67,8 +67,8 @@ func (m *Model) GoTo(p *plan.Plan, path string) Result {
 	return result
 }
 
-// showCalendar asks the window for the calendar, which another package draws.
-func showCalendar() Result {
+// ShowCalendar asks the window for the calendar, which another package draws.
+func ShowCalendar() Result {
 	return Result{Intent: section.Open{NavItem: section.Hours, Item: calendareditor.Item}}
 }
 
@@ -88,8 +88,8 @@ func (m *Model) closeNestedList() Result {
 	return Result{IsNewView: true, Focus: button}
 }
 
-// selectItem selects item i of a list in the table that is shown.
-func (m *Model) selectItem(l forms.List, i int) {
+// SelectItem selects item i of a list in the table that is shown.
+func (m *Model) SelectItem(l forms.List, i int) {
 	m.at = m.at.With(m.at.Depth(), forms.ItemRef{List: l.Path, Index: i})
 	m.ResetForm()
 }
@@ -101,7 +101,7 @@ func (m *Model) SelectByKey(p *plan.Plan, key string) {
 		for i := range l.Size(p) {
 			isSelected := m.at.Trail[depth] == forms.ItemRef{List: l.Path, Index: i}
 			if l.Key != nil && l.Key(p, i) == key && !isSelected {
-				m.selectItem(l, i)
+				m.SelectItem(l, i)
 				return
 			}
 		}
@@ -109,7 +109,7 @@ func (m *Model) SelectByKey(p *plan.Plan, key string) {
 }
 
 // ResetForm clears the state of the form. A text that did not parse stays, since the draft has it.
-func (m *Model) ResetForm() { m.form = formState{} }
+func (m *Model) ResetForm() { m.form = formState{id: m.form.id + 1} }
 
 // clampSelection moves the selection to an item that exists.
 func (m *Model) clampSelection(p *plan.Plan) {
@@ -121,7 +121,6 @@ func (m *Model) clampSelection(p *plan.Plan) {
 
 // Restart adapts the page to a plan that has replaced the edited one, as after discarding the draft.
 func (m *Model) Restart(p *plan.Plan) {
-	m.crest = ReadCrest{}
 	m.ResetForm()
 	m.clampSelection(p)
 }
@@ -135,7 +134,6 @@ func (m *Model) Follow(before, p *plan.Plan, typingIn string, isShown bool) (res
 	// Only the text that is being typed stays. The other fields show what the plan has.
 	text, isTyping := m.form.typed[typingIn]
 	m.form.typed = nil
-	m.form.dayCopies = 0
 	if isTyping {
 		if id, exists := forms.RemapID(before, p, typingIn); exists {
 			m.form.typed = page.Fields{id: text}

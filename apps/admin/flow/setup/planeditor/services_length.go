@@ -7,6 +7,7 @@ import (
 
 	"okienko/apps/admin/flow/setup/draft"
 	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/listform"
 	"okienko/apps/admin/flow/setup/preview"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
@@ -24,26 +25,26 @@ import (
 // In this file, i is the index of the service in the edited plan, and n is the index of an offer.
 
 // slotNotes adds a note for each offer whose slots have not followed the service's changed length.
-func (pb *pageBuilder) slotNotes(i int) {
-	s := pb.plan.Services[i]
-	old, existed := pb.base.Service(s.ID)
+func (pg servicesPage) slotNotes(i int) {
+	s := pg.Plan.Services[i]
+	old, existed := pg.Base.Service(s.ID)
 	if !existed || old.Minutes == s.Minutes || s.Minutes <= 0 {
 		return
 	}
 
-	for n, o := range pb.plan.Appointments {
-		if !slices.Contains(o.Services, s.ID) || isSlotSettled(pb.base, pb.plan, o) {
+	for n, o := range pg.Plan.Appointments {
+		if !slices.Contains(o.Services, s.ID) || isSlotSettled(pg.Base, pg.Plan, o) {
 			continue
 		}
 		if len(o.Services) > 1 {
-			pb.sharedSlotNote(i, n)
+			pg.sharedSlotNote(i, n)
 			continue
 		}
 
 		id := "slot " + string(o.ID)
-		open := pb.linkButton("show "+id, "bookingrules.do_slot", forms.ItemPath("appointments", n)+".minutes")
-		text := phrase.Plural("bookingrules.slot_stays", o.Minutes, "Name", i18n.Localize(pb.Lang, forms.OfferName(pb.plan, o, pb.Lang)))
-		pb.Add(page.Block{Kind: page.Note, ID: id, Text: text, Items: []screen.Item{open}})
+		open := pg.LinkButton("show "+id, "bookingrules.do_slot", forms.ItemPath("appointments", n)+".minutes")
+		text := phrase.Plural("bookingrules.slot_stays", o.Minutes, "Name", i18n.Localize(pg.Lang, forms.OfferName(pg.Plan, o, pg.Lang)))
+		pg.Add(page.Block{Kind: page.Note, ID: id, Text: text, Items: []screen.Item{open}})
 	}
 }
 
@@ -60,44 +61,64 @@ func isSlotSettled(base, p *plan.Plan, o plan.Offer) bool {
 }
 
 // sharedSlotNote names the offer's other services, and asks whether they too get the new length.
-func (pb *pageBuilder) sharedSlotNote(i, n int) {
-	s, o := pb.plan.Services[i], pb.plan.Appointments[n]
-	names := builder.Map(withoutService(o.Services, s.ID), func(id plan.ServiceID) string { return forms.ServiceName(pb.plan, id, pb.Lang) })
-	text := i18n.Localize(pb.Lang, phrase.Plural("bookingrules.slot_shared", o.Minutes, "Names", strings.Join(names, ", ")))
-	if raised := raisedLimit(pb.plan, o, s); !raised.Empty() {
-		text += " " + i18n.Localize(pb.Lang, raised)
+func (pg servicesPage) sharedSlotNote(i, n int) {
+	s, o := pg.Plan.Services[i], pg.Plan.Appointments[n]
+	names := builder.Map(withoutService(o.Services, s.ID), func(id plan.ServiceID) string { return forms.ServiceName(pg.Plan, id, pg.Lang) })
+	text := i18n.Localize(pg.Lang, phrase.Plural("bookingrules.slot_shared", o.Minutes, "Names", strings.Join(names, ", ")))
+	if raised := raisedLimit(pg.Plan, o, s); !raised.Empty() {
+		text += " " + i18n.Localize(pg.Lang, raised)
 	}
 
 	id := "slot " + string(o.ID)
-	ownMinutes := forms.SlotFor(pb.plan, []plan.ServiceID{s.ID})
+	ownMinutes := forms.SlotFor(pg.Plan, []plan.ServiceID{s.ID})
 	split := func(p *plan.Plan) { splitOffer(p, n, s.ID, ownMinutes) }
-	only := pb.Button("only "+id, phrase.Plural("bookingrules.do_slot_only", ownMinutes), func() {
-		pb.exits.Report(pb.state.setSlots(pb.Facts, split, i, len(pb.plan.Appointments)))
+	only := pg.Button("only "+id, phrase.Plural("bookingrules.do_slot_only", ownMinutes), func() {
+		pg.Report(pg.setSlots(split, i, len(pg.Plan.Appointments)))
 	})
 
-	sharedMinutes := forms.SlotFor(pb.plan, o.Services)
+	sharedMinutes := forms.SlotFor(pg.Plan, o.Services)
 	lengthen := func(p *plan.Plan) { p.Appointments[n].Minutes = sharedMinutes }
-	all := pb.Button("all "+id, phrase.Plural("bookingrules.do_slot_all", sharedMinutes), func() {
-		pb.exits.Report(pb.state.setSlots(pb.Facts, lengthen, i, n))
+	all := pg.Button("all "+id, phrase.Plural("bookingrules.do_slot_all", sharedMinutes), func() {
+		pg.Report(pg.setSlots(lengthen, i, n))
 	})
-	pb.Add(page.Block{Kind: page.Note, ID: id, Text: phrase.Literal(text), Items: []screen.Item{only, all}})
+	pg.Add(page.Block{Kind: page.Note, ID: id, Text: phrase.Literal(text), Items: []screen.Item{only, all}})
 }
 
 // setSlots applies a change that gives offer n other slots, and returns the focus to the service. If the
 // offer then has no places, it opens the offer instead, whose page says why.
-func (m *Model) setSlots(f Facts, change draft.Change, i, n int) Result {
-	f.Draft.Edit(f.Office.Time(), change)
-	p := f.Draft.Plan()
+func (pg servicesPage) setSlots(change draft.Change, i, n int) listform.Result {
+	edited := pg.Edited(change).Draft
+	p := edited.Plan()
 	o := p.Appointments[n]
 
-	if v := (preview.Previewer{Plan: p, Office: f.Office}); !v.HasPlaces(o) {
-		result := m.GoTo(p, forms.ItemPath("appointments", n)+".minutes")
-		result.Draft = &f.Draft
+	if v := (preview.Previewer{Plan: p, Office: pg.Office}); !v.HasPlaces(o) {
+		result := pg.State.GoTo(p, forms.ItemPath("appointments", n)+".minutes")
+		result.Draft = edited
 		return result
 	}
 
-	done := phrase.Plural("bookingrules.slot_set", o.Minutes, "Name", i18n.Localize(f.Lang, forms.OfferName(p, o, f.Lang)))
-	return Result{Draft: &f.Draft, Focus: forms.ItemPath("services", i) + ".minutes", Notice: inform(done)}
+	done := phrase.Plural("bookingrules.slot_set", o.Minutes, "Name", i18n.Localize(pg.Lang, forms.OfferName(p, o, pg.Lang)))
+	return listform.Result{Draft: edited, Focus: forms.ItemPath("services", i) + ".minutes", Notice: listform.Inform(done)}
+}
+
+// firstDayOfSlots repeats, on a service's form, the field for the first day of each of its offers whose
+// slots the draft gives another length. That length is usually changed from there.
+func (pg servicesPage) firstDayOfSlots(id plan.ServiceID) {
+	for n := range pg.Plan.Appointments {
+		o := &pg.Plan.Appointments[n]
+		if !slices.Contains(o.Services, id) || edit.IsNew(string(id)) {
+			continue
+		}
+		if origin, existed := forms.Origin(pg.Base, pg.Plan, o); !existed || origin.Minutes == o.Minutes {
+			continue
+		}
+
+		field, _ := forms.FieldOf(pg.Plan, forms.ItemPath("appointments", n)+".from")
+		if field.IsShownAt(pg.Office.Level) {
+			firstDayControl(pg.Page, pg.WithErrors(field)[0], o)
+			pendingNote(pg.Page, o)
+		}
+	}
 }
 
 // raisedLimit returns a sentence on how many appointments at once become possible if service s
@@ -139,33 +160,4 @@ func raisedLimit(p *plan.Plan, o plan.Offer, s plan.Service) phrase.Text {
 		return rises("bookingrules.online_rises", filled.Online)
 	}
 	return phrase.Text{}
-}
-
-// splitOffer moves a service from offer n to a copy with slots of another length. Its appointments keep their times, since
-// the copy has the same hours and desks.
-func splitOffer(p *plan.Plan, n int, id plan.ServiceID, minutes int) {
-	shared := p.Appointments[n]
-	own := narrowedOffer(p, shared, []plan.ServiceID{id})
-	own.ID = plan.OfferID(edit.NewID(p))
-	own.Minutes = minutes
-	p.Appointments[n] = narrowedOffer(p, shared, withoutService(shared.Services, id))
-	p.Appointments = append(p.Appointments, own)
-}
-
-// narrowedOffer returns an offer with only some of its services, and without the desks that serve none of those.
-func narrowedOffer(p *plan.Plan, o plan.Offer, services []plan.ServiceID) plan.Offer {
-	o.Services = services
-	o.Desks = slices.Clone(o.Desks)
-	serving := slices.DeleteFunc(slices.Clone(o.Desks), func(id plan.DeskID) bool {
-		d, _ := p.Desk(id)
-		return !slices.ContainsFunc(services, d.Offers)
-	})
-	if len(serving) > 0 { // an empty list would mean every desk
-		o.Desks = serving
-	}
-	return o
-}
-
-func withoutService(all []plan.ServiceID, id plan.ServiceID) []plan.ServiceID {
-	return slices.DeleteFunc(slices.Clone(all), func(other plan.ServiceID) bool { return other == id })
 }

@@ -1,14 +1,12 @@
-package planeditor
+package listform
 
 import (
 	"slices"
 	"strings"
 
 	"okienko/apps/admin/flow/setup/forms"
-	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/office/calendar"
 	"okienko/office/plan"
 )
 
@@ -16,10 +14,10 @@ import (
 // draft, in f, and returns it.
 
 // setText takes the new text of a field. The field goes on showing it exactly as it was typed.
-func (m *Model) setText(f Facts, field forms.Field, text string) Result {
+func (m *Model) setText(f Facts, field Field, text string) Result {
 	d := &f.Draft
 	now := f.Office.Time()
-	d.SetText(now, field, text)
+	d.SetText(now, field.Field, text)
 	m.form.typed = m.form.typed.With(page.Typed{ID: field.ID, Text: text})
 	m.isUnfolded = m.isUnfolded || field.IsRare // editing a field under "More" keeps that section open
 
@@ -31,23 +29,20 @@ func (m *Model) setText(f Facts, field forms.Field, text string) Result {
 		}
 	}
 
-	// A date may name several days, such as "24-26.12". The item has the first day, and a copy of the
-	// item is added for each further day, in place of the copies that the previous text added.
-	if l, i, _ := m.at.Selected(d.Plan()); l.SetCopies != nil {
-		days := m.typedDays(l.Item(i), f.Office.Today())
-		d.Edit(now, func(p *plan.Plan) { m.form.dayCopies = l.SetCopies(p, i, m.form.dayCopies, days) })
+	if field.AfterTyping != nil {
+		d.Edit(now, field.AfterTyping)
 	}
 	return Result{Draft: d}
 }
 
-// typedDays returns the days that were typed into the date field of the item at a path, or nil.
-func (m *Model) typedDays(item string, today calendar.Date) []calendar.Date {
-	text, isTyped := m.form.typed[item+".date"]
-	if !isTyped {
-		return nil
-	}
-	return calendartext.ParseDays(text, today)
+// Typed returns the text that the user has typed into a field of the form, or false if there is none.
+func (m *Model) Typed(fieldID string) (string, bool) {
+	text, isTyped := m.form.typed[fieldID]
+	return text, isTyped
 }
+
+// ForgetTyped makes the fields of the form show the draft's values again.
+func (m *Model) ForgetTyped() { m.form.typed = nil }
 
 // fieldByID returns a field of the selected item's form in p, or false if there is none.
 func (m *Model) fieldByID(p *plan.Plan, id string) (forms.Field, bool) {
@@ -62,7 +57,7 @@ func (m *Model) fieldByID(p *plan.Plan, id string) (forms.Field, bool) {
 // choose selects an option of a field, or toggles it in a field that allows several.
 func (m *Model) choose(f Facts, field forms.Field, option string) Result {
 	f.Draft.Choose(f.Office.Time(), field, option)
-	m.form.typed = nil // the other fields show the draft's values again
+	m.ForgetTyped()
 	m.isUnfolded = m.isUnfolded || field.IsRare
 	if field.Role == forms.OfficeLanguage {
 		m.langTab = 0
@@ -73,8 +68,8 @@ func (m *Model) choose(f Facts, field forms.Field, option string) Result {
 // showLangTab makes all names show another language. The focus stays in the name whose tab was used.
 func (m *Model) showLangTab(p *plan.Plan, name forms.Field, tab int) Result {
 	m.langTab = tab
-	m.form.typed = nil
-	return Result{Focus: strings.TrimSuffix(name.ID, name.Lang) + m.editedLang(p)}
+	m.ForgetTyped()
+	return Result{Focus: strings.TrimSuffix(name.ID, name.Lang) + m.EditedLang(p)}
 }
 
 // copyMonday copies Monday's hours, if they are valid, to the other working days of a form.
@@ -82,13 +77,13 @@ func (m *Model) copyMonday(f Facts, fields []forms.Field) Result {
 	first := slices.IndexFunc(fields, func(field forms.Field) bool { return field.Role == forms.Monday })
 	monday := fields[first]
 	if _, isInvalid := f.Draft.InvalidText(monday.ID); isInvalid {
-		return Result{Notice: warn(phrase.T("setup.line_problems"))}
+		return Result{Notice: Warn(phrase.T("setup.line_problems"))}
 	}
 
 	tuesdayToFriday := fields[first+1 : first+5]
 	for _, day := range tuesdayToFriday {
 		day, _ = m.fieldByID(f.Draft.Plan(), day.ID) // its error text depends on the days copied before it
-		f.Draft = *m.setText(f, day, monday.Get(f.Draft.Plan())).Draft
+		f.Draft = *m.setText(f, Field{Field: day}, monday.Get(f.Draft.Plan())).Draft
 	}
 	m.ResetForm()
 	return Result{Draft: &f.Draft}

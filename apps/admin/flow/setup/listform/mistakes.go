@@ -1,4 +1,4 @@
-package planeditor
+package listform
 
 import (
 	"slices"
@@ -9,7 +9,6 @@ import (
 	"okienko/apps/admin/flow/setup/omission"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 	"okienko/office/plan"
 )
 
@@ -27,20 +26,20 @@ type mistakes struct {
 
 // mistakes leaves out what the user has not had the chance to get right. A text that is too long is
 // always reported at once.
-func (pb *pageBuilder) mistakes() mistakes {
-	shown := mistakes{plan: pb.plan, omissions: pb.Draft.Omissions()}
-	for _, input := range pb.Draft.InvalidInputs() {
-		if input.Field != pb.TypingIn {
+func (pg *Page) mistakes() mistakes {
+	shown := mistakes{plan: pg.Plan, omissions: pg.Draft.Omissions()}
+	for _, input := range pg.Draft.InvalidInputs() {
+		if input.Field != pg.TypingIn {
 			shown.inputs = append(shown.inputs, input)
 		}
 	}
-	if len(pb.Draft.Problems()) == 0 {
+	if len(pg.Draft.Problems()) == 0 {
 		return shown
 	}
 
-	fields := pb.state.at.Fields(pb.plan)
-	for _, p := range pb.Draft.Problems() {
-		if p.Fault == plan.TooLongText || !pb.state.form.defers(p, fields, pb.TypingIn) {
+	fields := pg.State.at.Fields(pg.Plan)
+	for _, p := range pg.Draft.Problems() {
+		if p.Fault == plan.TooLongText || !pg.State.form.defers(p, fields, pg.TypingIn) {
 			shown.problems = append(shown.problems, p)
 		}
 	}
@@ -122,21 +121,19 @@ func itemAt(l forms.List, p *plan.Plan, path string) (i int, found bool) {
 	return 0, false
 }
 
-// omissionNotes adds a warning for each omission of item i.
-func (pb *pageBuilder) omissionNotes(l forms.List, i int) {
-	path := l.Item(i)
-	for _, o := range pb.Draft.Omissions() {
+// OmissionNotes adds a warning for each omission of the selected item. If offerRemedy is not nil, it may
+// add a button to each warning.
+func (pg *Page) OmissionNotes(offerRemedy func(omission.Kind, *page.Block)) {
+	path := pg.List.Item(pg.Index)
+	for _, o := range pg.Draft.Omissions() {
 		if o.Path != path {
 			continue
 		}
 
-		note := pb.Note(page.Warning, phrase.T("setup.lack."+string(o.Kind)))
+		note := pg.Note(page.Warning, phrase.T("setup.lack."+string(o.Kind)))
 		note.ID = "lacks_" + string(o.Kind)
-		switch o.Kind {
-		case omission.NoTile:
-			pb.askIfByAppointment(note, i)
-		case omission.NoWebAddress:
-			note.Items = []screen.Item{pb.onlineButton()}
+		if offerRemedy != nil {
+			offerRemedy(o.Kind, note)
 		}
 	}
 }

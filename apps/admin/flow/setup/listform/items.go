@@ -1,4 +1,4 @@
-package planeditor
+package listform
 
 import (
 	"slices"
@@ -29,7 +29,7 @@ func (m *Model) addItem(f Facts, l forms.List) Result {
 
 	p := f.Draft.Plan()
 	added := l.Size(p) - 1
-	m.selectItem(l, added)
+	m.SelectItem(l, added)
 	m.form.newItem = l.Item(added)
 	m.langTab = 0
 
@@ -38,35 +38,29 @@ func (m *Model) addItem(f Facts, l forms.List) Result {
 	return Result{Draft: &f.Draft, Focus: fields[first].ID}
 }
 
-// removeItem removes an item, or says why it must stay.
-func (m *Model) removeItem(f Facts, l forms.List, i int) Result {
+// removeItem removes an item, or says why it must stay. If before is not nil, it is applied first.
+func (m *Model) removeItem(f Facts, l forms.List, i int, before draft.Change) Result {
 	if why := l.RemovalBlocker(f.Draft.Plan(), f.Office.Activity, i); !why.Empty() {
-		return Result{Notice: warn(why)}
+		return Result{Notice: Warn(why)}
 	}
 
 	name := i18n.Localize(f.Lang, l.Row(f.Draft.Plan(), i, f.Lang).Text)
 	f.Draft.ForgetInputs(l.Item(i))
 	f.Draft.Rearrange(f.Office.Time(), func(p *plan.Plan) {
-		if l.SetCopies != nil {
-			l.SetCopies(p, i, m.form.dayCopies, nil) // its copies for further days go too
+		if before != nil {
+			before(p)
 		}
 		l.Remove(p, i)
 	})
 
-	m.selectItem(l, max(0, i-1))
+	m.SelectItem(l, max(0, i-1))
 	m.clampSelection(f.Draft.Plan())
-	return Result{Draft: &f.Draft, Notice: inform(phrase.T("setup.line_removed", "Name", name))}
+	return Result{Draft: &f.Draft, Notice: Inform(phrase.T("setup.line_removed", "Name", name))}
 }
 
 // moveItem swaps item i with its neighbour j, and keeps it selected.
 func (m *Model) moveItem(f Facts, l forms.List, i, j int) Result {
 	f.Draft.Rearrange(f.Office.Time(), func(p *plan.Plan) { l.Swap(p, i, j) })
-	m.selectItem(l, j)
-	return Result{Draft: &f.Draft}
-}
-
-// changed is the action of a button that only applies a change.
-func changed(f Facts, change draft.Change) Result {
-	f.Draft.Edit(f.Office.Time(), change)
+	m.SelectItem(l, j)
 	return Result{Draft: &f.Draft}
 }
