@@ -97,7 +97,7 @@ func addDepartment(p *plan.Plan, desks, services int, shape shape, random *rand.
 		})
 	}
 
-	offer := plan.Offer{ID: plan.OfferID(id), Services: served, Hours: weekdays(8, 16), Minutes: 15, Places: desks / 2, Horizon: 30}
+	offer := plan.Offer{ID: plan.OfferID(id), Services: served, Hours: weekdays(8, 16), Minutes: 15, Places: min(desks/2, 50), Horizon: 30}
 	if shape == uneven {
 		afternoon := offer
 		afternoon.ID += "-afternoon"
