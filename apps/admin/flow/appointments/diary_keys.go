@@ -15,7 +15,7 @@ import (
 
 // addDiaryKeys binds the diary's keyboard shortcuts. The keys for moving and cancelling begin the
 // action, and confirm it when pressed again.
-func (pb *pageBuilder) addDiaryKeys(s session.Session, isCancelling bool) {
+func (pb *pageBuilder) addDiaryKeys(s session.Session) {
 	bind := func(id, label, key string, do func()) {
 		pb.Page.Keys = append(pb.Page.Keys, builder.WithKey(pb.Button(id, phrase.T(label), do), key))
 	}
@@ -52,7 +52,7 @@ func (pb *pageBuilder) addDiaryKeys(s session.Session, isCancelling bool) {
 	bind("move", "displaced.do_move", moveKey, func() { pb.onMoveKey(s) })
 
 	bind("cancel", "displaced.do_cancel", cancelKey, func() {
-		if isCancelling {
+		if pb.diary.Card.IsCancelling() {
 			pb.pressOnCard(s, card.Enter)
 		} else {
 			pb.pressOnCard(s, card.Cancel)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"okienko/internal/text/calendartext"
+	"okienko/internal/text/hourstext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
@@ -23,49 +24,66 @@ func (m *Model) openEntry(e plan.CalendarEntry) {
 	m.loadEntry(e)
 }
 
-// loadEntry fills the form from the stored entry with e's ID. If there is none, it begins a new entry
-// that is prefilled from e.
+// loadEntry shows the form for the stored entry with e's ID. If there is none, it begins a new entry that is
+// prefilled from e.
 func (m *Model) loadEntry(e plan.CalendarEntry) {
-	stored, isStored := m.plan.Entry(e.ID)
-	if isStored {
-		e = stored
-	}
-	m.form = formOf(e, m.env.Lang)
-	m.form.old = stored
-
-	// Weekly hours may have been saved together with a closure of some weekdays. That closure, and
-	// not the hours, records the answers about those weekdays.
-	closure := m.storedClosure()
-	m.form.loadAnswers(&closure)
-
-	if isStored && !e.ID.IsOld() { // dates from the plan's legacy fields are saved under a new ID
-		m.form.id = e.ID
-	}
-	if e.Who.IsZero() && e.What != "" {
-		m.chooseEffect(e.What) // proposes the entry's subjects
-	}
-	if isStored {
+	if stored, isStored := m.plan.Entry(e.ID); isStored {
+		m.form = formOfStored(stored, m.plan, m.env.Lang)
+		m.proposeSubjects(stored)
 		m.loadImpliedAnswers()
+		m.showForm(stored)
+	} else {
+		m.form = formOf(e, m.env.Lang)
+		m.proposeSubjects(e)
+		m.showForm(e)
+	}
+}
+
+// proposeSubjects chooses to whom the form applies, if e says only what happens, such as a closure.
+func (m *Model) proposeSubjects(e plan.CalendarEntry) {
+	if e.Who.IsZero() && e.What != "" {
+		m.chooseEffect(e.What)
+	}
+}
+
+// loadImpliedAnswers answers the form's questions about a stored entry, such as whether a duty stays during a
+// closure, so that the entry stays as it is. The questions are in the draft, which compose derives from the form.
+func (m *Model) loadImpliedAnswers() {
+	m.compose()
+	for _, q := range m.draft.questions {
+		if m.form.texts[q.id] == "" && q.implied != "" {
+			m.form.set(q.id, q.implied)
+		}
+	}
+}
+
+// showForm turns to the form that was just filled in from e, with the entry's days in sight in the grid.
+func (m *Model) showForm(e plan.CalendarEntry) {
+	// The grid may show only one department's calendar, which would hide the entry.
+	if !e.Who.IsZero() && !m.isInScope(&e) {
+		widest := m.scopes()[0]
+		m.scope = widest
 	}
 
-	// Switch to the widest calendar if the one that is shown would hide the entry.
-	if !e.Who.IsZero() && !m.isInScope(&e) {
-		m.scope = m.scopes()[0]
-	}
 	m.compose()
 	m.revealPeriod()
 	m.nav.GoHome()
 	m.focusOn(daysID)
 }
 
-// loadImpliedAnswers answers the questions about a stored entry so that the entry stays as it is.
-func (m *Model) loadImpliedAnswers() {
-	m.compose() // to learn the questions
-	for _, q := range m.draft.questions {
-		if m.form.texts[q.id] == "" && q.implied != "" {
-			m.form.set(q.id, q.implied)
-		}
+// formOfStored returns the form that changes an entry of p.
+func formOfStored(stored plan.CalendarEntry, p *plan.Plan, lang string) form {
+	f := formOf(stored, lang)
+	f.old = stored
+	if !stored.ID.IsOld() { // dates from the plan's legacy fields are saved under a new ID
+		f.id = stored.ID
 	}
+
+	// Weekly hours may have been saved together with a closure of some weekdays. That closure, and
+	// not the hours, records the answers about those weekdays.
+	closure := hourstext.ClosureOf(p, stored)
+	f.loadAnswers(&closure)
+	return f
 }
 
 // formOf returns a form that is filled in from e, with texts in the given language.

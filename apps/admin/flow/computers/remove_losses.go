@@ -3,107 +3,105 @@ package computers
 import (
 	"slices"
 
-	"okienko/internal/text/i18n"
-	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
 	"okienko/office/machines"
 	"okienko/office/signage"
 )
 
-// Before a computer is removed, the page warns of what the office would lose with it. Each note in
-// this file is about one kind of loss, and is nil if that loss does not apply.
+// Before a manager removes a computer from the office, the page warns of what would be lost with it. This
+// file decides what that is, and remove_losses_page.go words it. The work of clerks at that computer is
+// in remove_desk.go.
 
-// lossNotes returns all the notes about what would be lost with a machine.
-func (f fleet) lossNotes(machine machines.Machine) []page.Block {
-	return slices.Concat(
-		f.onlyCopyNote(machine),
-		f.deskLossNote(machine),
-		f.replacedLossNote(machine),
-		webSettingsLossNote(machine.Role),
-		f.residentLossNote(machine),
-	)
+// losses is what the office would lose with a computer. The zero value is nothing.
+type losses struct {
+	onlyCopy   onlyCopy
+	recovery   recoveryLoss
+	lastOfRole machines.Role // set if no other computer does the same for residents; see [fleet.isLastForResidents]
 }
 
-// onlyCopyNote names the data that no other machine has. While the machine is on, the office refuses to
-// remove it until that has been copied.
-func (f fleet) onlyCopyNote(machine machines.Machine) []page.Block {
-	var texts []phrase.Text
-	c, _ := f.memberStatus(machine.ID)
-	if c.HasOnlyCopyOfKeys {
-		texts = append(texts, phrase.T("copies.only_contacts"))
-	}
-	if c.HasOnlyCopyOfFiles {
-		texts = append(texts, phrase.T("copies.only_files"))
-	}
-
-	switch {
-	case texts == nil:
-		return nil
-	case c.Reachable:
-		texts = append(texts, phrase.T("copies.hand_over"))
-	default:
-		texts = append(texts, phrase.T("copies.switch_on"))
-	}
-	return []page.Block{{Kind: page.Note, ID: "only_copy", Severity: page.Alarm, Text: phrase.Literal(i18n.LocalizeAll(f.env.Lang, texts))}}
+// onlyCopy says which data no other computer is sure to have. Such data is not in the log, so it is copied separately.
+type onlyCopy struct {
+	ofContacts bool // the keys to residents' contact details
+	ofFiles    bool // pictures and films
+	isOn       bool // the computer is on, so the office refuses to remove it until the data is copied
 }
 
-// replacedLossNote warns if a machine has appointments or calendar entries to recover after a
-// restore, and no other machine has data as new. See [ReplacedData].
-func (f fleet) replacedLossNote(machine machines.Machine) []page.Block {
+// recoveryLoss says what could no longer be recovered after a restore. A restore sets the office back to a
+// backup. Each computer keeps its newer appointments and calendar entries aside, as its [ReplacedData],
+// until the manager recovers them.
+type recoveryLoss int
+
+const (
+	noRecoveryLoss               recoveryLoss = iota // the computer has no such data, or another has it too
+	losesEntries                                     // only calendar entries
+	losesBookings                                    // appointments, which can be recovered now
+	losesBookingsAwaitingUpgrade                     // appointments, which can be recovered only after an upgrade
+)
+
+// lossesOf returns what would be lost with a machine.
+func (f fleet) lossesOf(machine machines.Machine) losses {
+	var others []ReplacedData
+	for _, other := range f.list {
+		if other.ID != machine.ID {
+			status, _ := f.memberStatus(other.ID)
+			others = append(others, status.Replaced)
+		}
+	}
+
 	own, _ := f.memberStatus(machine.ID)
-	hasThemToo := func(other machines.Machine) bool {
-		c, _ := f.memberStatus(other.ID)
-		lacksBookings := own.Replaced.Bookings != 0 && c.Replaced.Bookings <= 0
-		isAsNew := c.Replaced.Until >= own.Replaced.Until
-		return other.ID != machine.ID && isAsNew && !lacksBookings
+	lost := losses{
+		onlyCopy: onlyCopy{ofContacts: own.HasOnlyCopyOfKeys, ofFiles: own.HasOnlyCopyOfFiles, isOn: own.Reachable},
+		recovery: recoveryLossOf(own.Replaced, others, f.canReturnBookings()),
 	}
-	if own.Replaced.Bookings+own.Replaced.Entries == 0 || slices.ContainsFunc(f.list, hasThemToo) {
-		return nil
+	if f.isLastForResidents(machine) {
+		lost.lastOfRole = machine.Role
 	}
-
-	key := "takendesk.bookings"
-	if own.Replaced.Bookings == 0 {
-		key = "takendesk.entries"
-	} else if !f.canReturnBookings() {
-		key = "takendesk.bookings_upgrade"
-	}
-	return []page.Block{{Kind: page.Note, ID: "bookings", Severity: page.Alarm, Text: phrase.T(key)}}
+	return lost
 }
 
-// webSettingsLossNote warns that a web computer's settings are lost with it, since neither the log
-// nor a backup has them.
-func webSettingsLossNote(r machines.Role) []page.Block {
-	if r != machines.Web {
-		return nil
+// recoveryLossOf compares one computer's replaced data, own, with the other computers' replaced data.
+// canRecoverBookings is false while the office's programs are too old to recover appointments.
+func recoveryLossOf(own ReplacedData, others []ReplacedData, canRecoverBookings bool) recoveryLoss {
+	hasThemToo := func(other ReplacedData) bool {
+		isAsNew := other.Until >= own.Until
+		return isAsNew && (own.Bookings == 0 || other.Bookings > 0)
 	}
-	return []page.Block{{Kind: page.Note, ID: "web_settings", Severity: page.Warning, Text: phrase.T("computers.web_settings_go")}}
+	if own.Bookings+own.Entries == 0 || slices.ContainsFunc(others, hasThemToo) {
+		return noRecoveryLoss
+	}
+
+	if own.Bookings == 0 {
+		return losesEntries
+	}
+	if canRecoverBookings {
+		return losesBookings
+	}
+	return losesBookingsAwaitingUpgrade
 }
 
-// residentLossNote says what residents lose with the last machine of a role.
-func (f fleet) residentLossNote(machine machines.Machine) []page.Block {
-	key := map[machines.Role]string{
-		machines.Kiosk: "admin.remove_last_kiosk",
-		machines.Hall:  "computers.remove_last_hall",
-		machines.Web:   "admin.remove_last_web",
-	}[machine.Role]
+// isLastForResidents reports whether a machine is the office's last kiosk, its last display that shows
+// calls, or its last computer for the web pages.
+func (f fleet) isLastForResidents(machine machines.Machine) bool {
+	servesResidents := machine.Role == machines.Kiosk || machine.Role == machines.Hall || machine.Role == machines.Web
+	if !servesResidents || f.showsOnlyInformation(machine) {
+		return false
+	}
+
 	standsIn := func(other machines.Machine) bool {
-		return other.Role == machine.Role && other.ID != machine.ID && !f.showsOnlyInformation(other)
+		return other.ID != machine.ID && other.Role == machine.Role && !f.showsOnlyInformation(other)
 	}
-	if key == "" || f.showsOnlyInformation(machine) || slices.ContainsFunc(f.list, standsIn) {
-		return nil
-	}
-
-	return []page.Block{{Kind: page.Note, ID: "last_" + string(machine.Role), Severity: page.Alarm, Text: phrase.T(key)}}
+	return !slices.ContainsFunc(f.list, standsIn)
 }
 
-// showsOnlyInformation reports whether a machine is a display that never shows calls. A display
-// without screen settings, such as a removed one, is judged by what it was added for.
+// showsOnlyInformation reports whether a machine is a display that never calls residents: it shows only
+// notices, and announces the calls of no hall. A display without screen settings, such as a removed one,
+// is judged by what it was added for.
 func (f fleet) showsOnlyInformation(machine machines.Machine) bool {
-	screen, isKnown := (&signage.State{Screens: f.office.screens}).Screen(signage.ScreenID(machine.ID))
-	if machine.Role != machines.Hall || !isKnown {
+	screens := signage.State{Screens: f.office.screens}
+	screen, hasSettings := screens.Screen(signage.ScreenID(machine.ID))
+	if machine.Role != machines.Hall || !hasSettings {
 		return machine.Purpose == machines.ForInformation
 	}
 
-	setup, _ := (&machines.State{Setups: f.office.setups}).Setup(machine.ID)
+	setup, _ := f.setupOf(machine)
 	return screen.Settings.Layout == signage.ContentAlone && setup.Hall == ""
 }

@@ -213,6 +213,9 @@ func (m Model) isEditingSaved() bool {
 // ShowsCode reports whether the card shows what to tell the resident.
 func (m Model) ShowsCode() bool { return m.stage == readingOut }
 
+// IsCancelling reports whether the card asks to confirm that its appointment is cancelled.
+func (m Model) IsCancelling() bool { return m.stage == cancelling }
+
 // IsBusy reports whether the card waits for the office's answer.
 func (m Model) IsBusy() bool { return m.sent.awaited != "" }
 
