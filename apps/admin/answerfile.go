@@ -52,7 +52,7 @@ func (m *manager) saveAnswerFile(ctx context.Context, s computers.SaveAnswerFile
 	wanted.Places = s.MaxMachines
 	a, err := m.newAnswerFile(ctx, wanted)
 	if err != nil {
-		m.loop.Send(computers.FileSaved{Reason: failureKey(err, computers.NoAnswer)})
+		m.loop.Send(computers.FileSaved{Failure: inviteFailure(err)})
 		return
 	}
 	if s.IsForOne {

@@ -136,7 +136,7 @@ func (m *manager) changeWeb(ctx context.Context, c online.ChangeSettings) remote
 		if !p.IsSet() {
 			p = websetup.Browser{Now: time.Now()}.CheckCertificates(pair.Chain, c.Host)
 		}
-		if p.IsSet() && (p.Key != remote.Untrusted || !c.AllowUntrusted) {
+		if p.IsSet() && (p.Kind != remote.UntrustedCertificate || !c.AllowUntrusted) {
 			return p
 		}
 		change.Pair = pair.PEM

@@ -4,6 +4,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"net"
 	"sync"
 	"time"
@@ -78,8 +79,16 @@ func wantedBy(i computers.Invite) cluster.Wanted {
 // fail reports why no code was created, unless ctx was cancelled.
 func (p *pairer) fail(ctx context.Context, err error) {
 	if ctx.Err() == nil {
-		p.send(computers.InviteFailed{Reason: failureKey(err, computers.NoAnswer)})
+		p.send(computers.InviteFailed{Failure: inviteFailure(err)})
 	}
+}
+
+// inviteFailure returns why the office has made no invitation: it has refused, or has not answered.
+func inviteFailure(err error) computers.Failure {
+	if refused, ok := errors.AsType[*cluster.RefusedError](err); ok {
+		return computers.Failure{Reason: "refusal." + refused.Code}
+	}
+	return computers.NoAnswer()
 }
 
 // wait waits for a machine to use the code and reports it to the flow.

@@ -29,9 +29,11 @@ var revealingControls = map[section.NavItem][]string{
 type fieldFinder struct {
 	lang  string
 	entry entry
-	known map[string]bool // the section's labels so far, and the names of its other hits
-	taken map[Msg]bool    // the steps that were tried
+	taken map[Msg]bool // the steps that were tried
 	hits  []fieldHit
+
+	// known has the words of the section's rows in the search so far, so that no two rows read the same.
+	known map[string]bool
 }
 
 // visitedFieldHits returns the fields that a visit to an entry's pages finds. The hits in others
@@ -39,8 +41,7 @@ type fieldFinder struct {
 func (m Model) visitedFieldHits(e entry, others []findable) []fieldHit {
 	var pages []findable
 	for _, hit := range others {
-		isPage := hit.Name.Key != "" // unlike a person or a computer, a page has its name from the catalogue
-		if hit.NavItem == e.id && isPage {
+		if hit.NavItem == e.id && !hit.IsThing {
 			pages = append(pages, hit)
 		}
 	}
@@ -64,13 +65,15 @@ func (f *fieldFinder) search(m Model, pages []findable) {
 		f.visit(asLeft, []Msg{open}, toFirstPage, phrase.Text{})
 	}
 
-	// Pages whose names share a catalogue key are alike, as the departments' queues are.
-	// If one of them has no fields, the rest are skipped.
-	hasNoFields := map[string]bool{}
+	// If one page of a family has no fields, the rest of that family are skipped.
+	hasNoFields := map[string]bool{} // by family
 	for _, hit := range pages {
-		if hit.Item != "" && !hasNoFields[hit.Name.Key] {
-			_, p := f.visit(m, nil, hit.Open, hit.Name)
-			hasNoFields[hit.Name.Key] = !slices.ContainsFunc(p.Blocks(), page.Block.IsLabelledInput)
+		if hit.Item == "" || hasNoFields[hit.Family] {
+			continue
+		}
+		_, p := f.visit(m, nil, hit.Open, hit.Name)
+		if hit.Family != "" {
+			hasNoFields[hit.Family] = !slices.ContainsFunc(p.Blocks(), page.Block.IsLabelledInput)
 		}
 	}
 }
@@ -118,7 +121,7 @@ func (f *fieldFinder) record(p page.Page, route []Msg, where phrase.Text) (added
 		}
 		if label := i18n.Localize(f.lang, b.Text); !f.known[label] {
 			f.known[label] = true
-			f.hits = append(f.hits, fieldHit{entry: f.entry.id, label: label, where: pagePath(f.lang, f.entry, where), route: route, id: b.ID})
+			f.hits = append(f.hits, fieldHit{entry: f.entry.id, label: label, where: pagePath(f.lang, f.entry, where), route: route, id: b.ID, name: b.ID})
 			added++
 		}
 	}

@@ -17,7 +17,8 @@ type fieldHit struct {
 	entry        section.NavItem
 	label, where string // in the window's language
 	route        []Msg  // the input that opens the field's page and reveals the field
-	id           string
+	id           string // of the control that gets the focus
+	name         string // identifies the field in any language: its ID, without the path of its item
 }
 
 // fieldHits returns the fields of the pages that the user can open. The argument others holds the
@@ -49,6 +50,7 @@ func (m Model) setupFieldHits() (all []fieldHit) {
 				where: pagePath(m.prefs.Lang, e, f.Part),
 				route: []Msg{f.Open},
 				id:    f.ID,
+				name:  f.Name,
 			})
 		}
 	}

@@ -14,7 +14,7 @@ import (
 // "Monday" leads to that tick box.
 type hiddenFields struct {
 	entry   section.NavItem
-	field   string   // the label of the field that makes them appear
+	field   string   // the name of the field that makes them appear; see [fieldHit]
 	page    string   // without such a field, the Item of the page to open; "" is the entry itself
 	control string   // on that page, if one control is the next step
 	labels  []string // the catalogue keys of the hidden fields' labels
@@ -57,7 +57,7 @@ var allHiddenFields = []hiddenFields{
 	}},
 	{entry: section.Content, page: "new:news", control: "add_news", labels: []string{"editor.field.day"}},
 	{entry: section.Content, page: "new:news", labels: []string{"feeds.field_days"}},
-	{entry: section.Content, field: "editor.field.air", labels: []string{"editor.field.station", "editor.field.name"}},
+	{entry: section.Content, field: "air", labels: []string{"editor.field.station", "editor.field.name"}},
 
 	{entry: section.Screens, labels: []string{
 		"screens.field_unit", "building.field", "screens.field_layout", "screens.field_tags", "distance.field", "screens.field_brightness",
@@ -65,13 +65,13 @@ var allHiddenFields = []hiddenFields{
 		"settings.which_layout", "settings.which_hall", "settings.which_desk", "settings.field_inches",
 		"setup.field.announce", "setup.field.volume", "setup.field.quiet_hours", "displayform.wait_here", "webcode.field",
 	}},
-	{entry: section.Screens, field: "feeds.field_place", labels: []string{"feeds.field_found", "feeds.field_service", "feeds.field_shown_place"}},
+	{entry: section.Screens, field: "place", labels: []string{"feeds.field_found", "feeds.field_service", "feeds.field_shown_place"}},
 
-	{entry: section.Services, field: "setup.field.own_hours", labels: weekdayLabels},
-	{entry: section.Services, field: "setup.field.what", labels: []string{"setup.field.entries"}},
-	{entry: section.Services, field: "setup.field.rule_early", labels: []string{"setup.field.rule_early_minutes", "bookingrules.which_offers"}},
+	{entry: section.Services, field: "own_hours", labels: weekdayLabels},
+	{entry: section.Services, field: "what", labels: []string{"setup.field.entries"}},
+	{entry: section.Services, field: "early", labels: []string{"setup.field.rule_early_minutes", "bookingrules.which_offers"}},
 	{entry: section.Services, labels: []string{"setup.field.season"}},
-	{entry: section.Departments, field: "setup.field.own_hours", labels: weekdayLabels},
+	{entry: section.Departments, field: "own_hours", labels: weekdayLabels},
 	{entry: section.Departments, page: "sites", labels: []string{"setup.field.site", "setup.field.also_for", "setup.field.unit_site"}},
 	{entry: section.Hours, control: "days", labels: []string{
 		"dates.days", "dates.what", "dates.who", "dates.weekdays", "dates.weeks", "dates.during", "dates.except", "dates.sentence", "dates.ask.end",
@@ -84,8 +84,8 @@ var allHiddenFields = []hiddenFields{
 	{entry: section.Hours, page: "absences", control: "stand_ins", labels: []string{"dates.stand_ins"}},
 	{entry: section.Hours, page: "access", control: "access", labels: []string{"dates.access", "dates.ticket_hours", "dates.booking_hours"}},
 	{entry: section.Hours, page: "room", control: "room", labels: []string{"setup.field.room", "setup.field.floor", "dates.address"}},
-	{entry: section.Hours, field: "setup.field.holidays_from", labels: []string{"setup.field.days", "setup.field.date", "setup.field.reason"}},
-	{entry: section.People, field: "setup.field.role", labels: []string{"setup.field.departments", "setup.field.units", "setup.field.outages_everywhere", "setup.field.books_everywhere"}},
+	{entry: section.Hours, field: "holidays_from", labels: []string{"setup.field.days", "setup.field.date", "setup.field.reason"}},
+	{entry: section.People, field: "role", labels: []string{"setup.field.departments", "setup.field.units", "setup.field.outages_everywhere", "setup.field.books_everywhere"}},
 	{entry: section.Settings, page: "brand", labels: []string{"brand.whose"}},
 
 	{entry: section.Online, page: "certificate", labels: []string{
@@ -114,7 +114,8 @@ func (m Model) withHiddenFields(fields []fieldHit, others []findable) []fieldHit
 		// Each label gets its own copy of the hit, so all of them lead to the same place.
 		for _, key := range group.labels {
 			hit.label = i18n.Localize(lang, phrase.T(key, "In", inOfficeLang))
-			if indexOfField(fields, group.entry, hit.label) < 0 {
+			readsTheSame := func(f fieldHit) bool { return f.entry == hit.entry && f.label == hit.label }
+			if !slices.ContainsFunc(fields, readsTheSame) {
 				fields = append(fields, hit)
 			}
 		}
@@ -126,7 +127,7 @@ func (m Model) withHiddenFields(fields []fieldHit, others []findable) []fieldHit
 // that is not among the given hits.
 func (l hiddenFields) origin(lang string, fields []fieldHit, others []findable) (fieldHit, bool) {
 	if l.field != "" {
-		if i := indexOfField(fields, l.entry, i18n.Localize(lang, phrase.T(l.field))); i >= 0 {
+		if i := slices.IndexFunc(fields, func(f fieldHit) bool { return f.entry == l.entry && f.name == l.field }); i >= 0 {
 			return fields[i], true
 		}
 		return fieldHit{}, false
@@ -139,8 +140,4 @@ func (l hiddenFields) origin(lang string, fields []fieldHit, others []findable) 
 		}
 	}
 	return fieldHit{}, false
-}
-
-func indexOfField(fields []fieldHit, e section.NavItem, label string) int {
-	return slices.IndexFunc(fields, func(f fieldHit) bool { return f.entry == e && f.label == label })
 }

@@ -42,7 +42,7 @@ func onlineScenes() map[string]flow.Model {
 		Statement: remote.Statement{Contact: "Sekretariat", Email: "dostepnosc@lesznowola.example", Phone: "22 000 00 00", Published: "2026-09-01"},
 	}
 
-	silent := remote.ProbeResult{Address: remote.Problem{Key: "online.visit.no_answer", Detail: "dial tcp 192.0.2.7:443: i/o timeout"}}
+	silent := remote.ProbeResult{Address: remote.Problem{Key: "online.visit.no_answer", Kind: remote.SilentAddress, Detail: "dial tcp 192.0.2.7:443: i/o timeout"}}
 	good := remote.ProbeResult{Certificate: remote.Certificate{Issuer: "Example CA", Ends: morning.Time().AddDate(0, 6, 0)}, Statement: true}
 	refused := remote.WebReport{
 		Serving: remote.ListenSettings{Listen: ":443", HTTPS: true, Automatic: remote.AutoCert{Name: "kolejka.lesznowola.example"}}, Chosen: true,

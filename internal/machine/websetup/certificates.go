@@ -41,7 +41,7 @@ func (b Browser) CheckCertificates(chain []*x509.Certificate, host string) remot
 	// Windows fetches a missing intermediate by itself, which not every phone does.
 	lacksIntermediate := err == nil && len(chain) == 1 && len(paths[0]) > 2
 	if err != nil || lacksIntermediate {
-		return remote.Problem{Key: remote.Untrusted, Param: Describe(leaf).Issuer}
+		return remote.Problem{Key: "online.cert.untrusted", Kind: remote.UntrustedCertificate, Param: Describe(leaf).Issuer}
 	}
 	return remote.Problem{}
 }

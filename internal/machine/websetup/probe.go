@@ -99,7 +99,7 @@ func requestProblem(err error) remote.Problem {
 	if _, ok := errors.AsType[tls.RecordHeaderError](err); ok {
 		return remote.Problem{Key: "online.visit.no_https"}
 	}
-	return remote.Problem{Key: remote.NoAnswer, Detail: err.Error()}
+	return remote.Problem{Key: "online.visit.no_answer", Kind: remote.SilentAddress, Detail: err.Error()}
 }
 
 // wrongServerProblem explains a response that did not come from the office's web program.

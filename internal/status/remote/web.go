@@ -85,16 +85,22 @@ type Problem struct {
 	Key    string `json:"key"`              // of its text in the catalogue
 	Param  string `json:"fact,omitempty"`   // the name or date that its text mentions
 	Detail string `json:"detail,omitempty"` // the underlying error's text
+
+	Kind ProblemKind `json:"-"` // known only to the program that has found the problem
 }
 
 // IsSet reports whether there is a problem.
 func (p Problem) IsSet() bool { return p.Key != "" }
 
-// Untrusted is the key of the only certificate problem that the manager may overrule.
-const Untrusted = "online.cert.untrusted"
+// ProblemKind marks the problems that Management treats specially. It only shows the others.
+type ProblemKind int
 
-// NoAnswer is the key of the problem that nothing answers at the pages' address.
-const NoAnswer = "online.visit.no_answer"
+// The kinds of problems.
+const (
+	OtherProblem         ProblemKind = iota
+	UntrustedCertificate             // no known authority has signed it, which the manager may overrule
+	SilentAddress                    // nothing answers at the pages' address
+)
 
 // ProbeResult is what a request to the pages' address has found.
 type ProbeResult struct {

@@ -62,7 +62,8 @@ func fieldText(name string) phrase.Text {
 
 func ruleText(name string) phrase.Text { return firstKnown(name, "setup.field."+"rule_"+name) }
 
-// firstKnown returns the text of the first key that the catalogue has, or else name itself.
+// firstKnown returns the text of the first key that the catalogue has, or else name itself. The log
+// may have words from any release, so the catalogue is their dictionary. Only the wording depends on it.
 func firstKnown(name string, keys ...string) phrase.Text {
 	if i := slices.IndexFunc(keys, i18n.Has); i >= 0 {
 		return phrase.T(keys[i])

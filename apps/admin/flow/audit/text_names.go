@@ -90,8 +90,8 @@ func (m Model) currentName(list, id string) (string, bool) {
 		}
 	case "roles":
 		v, ok := p.Role(plan.RoleID(id))
-		if key := "usualrole." + id; v.Name.Main() == "" && i18n.Has(key) {
-			return m.localize(phrase.T(key)), true
+		if _, isBuiltIn := new(plan.Plan).Role(v.ID); isBuiltIn && v.Name.Main() == "" { // an empty plan has only those
+			return m.localize(phrase.T("usualrole." + id)), true
 		}
 		return v.Name.In(m.lang), ok
 	case "kiosks":

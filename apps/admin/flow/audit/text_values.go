@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/audittrail"
 	"okienko/office/queue"
@@ -132,6 +131,9 @@ func (m Model) pinText(words []string) phrase.Text {
 	return phrase.Literal(strings.Join(parts, ", "))
 }
 
+// displayLayouts has the words by which the log names the layouts of a display.
+var displayLayouts = []string{"hall", "window", "desk", "overflow", "mixed", "information"}
+
 // setupText names a kiosk's place and printer, or a display's hall, layout and unit.
 func (m Model) setupText(v string) phrase.Text {
 	parts := strings.Split(v, ", ")
@@ -141,8 +143,8 @@ func (m Model) setupText(v string) phrase.Text {
 		if i == 0 {
 			lists = []string{"kiosks", "halls"}
 		}
-		if key := "trace.layout." + part; i18n.Has(key) {
-			parts[i] = m.localize(phrase.T(key))
+		if slices.Contains(displayLayouts, part) {
+			parts[i] = m.localize(phrase.T("trace.layout." + part))
 		}
 		for _, list := range lists {
 			if name, known := m.currentName(list, part); known {

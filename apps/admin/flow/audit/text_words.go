@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/text/i18n"
 	"okienko/internal/text/periodtext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
@@ -88,10 +87,8 @@ func isTimestamp(word string) bool {
 	return err == nil
 }
 
-// word translates a word that the program has generated.
+// word translates a word that the program has generated. Any other word, such as a time, is shown as it is.
 func (m Model) word(generated string) string {
-	if key := "trace.value." + strings.ReplaceAll(generated, "-", "_"); i18n.Has(key) {
-		return m.localize(phrase.T(key))
-	}
-	return m.localTimes(generated)
+	key := "trace.value." + strings.ReplaceAll(generated, "-", "_")
+	return m.localize(firstKnown(m.localTimes(generated), key))
 }

@@ -27,13 +27,49 @@ const (
 // finding is a verdict, with what was found and the remedy.
 type finding struct {
 	verdict verdict
+	fault   checkFault // what is wrong, if the verdict is faulty
 	text    phrase.Text
 	risk    machines.NoticeKind // set if the office may accept the fault, by acknowledging this notice
 }
 
-// because returns a finding with this verdict and the text of a catalogue key.
+// because returns a finding with this verdict and the text of a catalogue key. A faulty finding is made
+// by [checkFault.because] instead.
 func (v verdict) because(key string, pairs ...string) finding {
 	return finding{verdict: v, text: phrase.T(key, pairs...)}
+}
+
+// checkFault says what is wrong. Computers with the same fault share a warning, whose ID is the fault's value.
+type checkFault string
+
+const (
+	windowCrashes       checkFault = "check.graphics.crashes"
+	windowInSetUp       checkFault = "check.graphics.in_set_up"
+	screenDark          checkFault = "check.graphics.dark"
+	soundMissing        checkFault = "check.sound.none"
+	outputChanged       checkFault = "check.sound.other_output"
+	voiceMissing        checkFault = "check.voice.named"
+	printerMissing      checkFault = "check.printer.none"
+	printerNotAtAddress checkFault = "check.printer.not_at_address"
+	printerInTrouble    checkFault = "check.printer.trouble"
+	testTicketFailed    checkFault = "check.printer.failed"
+	touchOff            checkFault = "check.touch.off"
+	hotkeysFailed       checkFault = "check.keys.failed"
+	sleepAllowed        checkFault = "check.sleep.may"
+	fastStartupOn       checkFault = "check.sleep.fast_startup"
+	clockWrong          checkFault = "check.clock.off"
+	diskFull            checkFault = "check.disk.full"
+	diskRepaired        checkFault = "check.disk.repaired"
+	serviceMissing      checkFault = "check.start.no_service"
+	watchdogMissing     checkFault = "check.start.no_watchdog"
+	cannotCallOut       checkFault = "check.network.cannot_call"
+	cannotBeCalled      checkFault = "check.network.uncalled"
+	portClosed          checkFault = "check.network.closed"
+	nothingRuns         checkFault = "computers.nothing_runs"
+)
+
+// because returns a finding of this fault, with the text of a catalogue key.
+func (f checkFault) because(key string, pairs ...string) finding {
+	return finding{verdict: faulty, fault: f, text: phrase.T(key, pairs...)}
 }
 
 // acceptableAs returns the finding as a fault that the office may choose to live with.

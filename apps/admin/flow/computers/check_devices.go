@@ -25,15 +25,15 @@ func (f fleet) checkGraphics(machine machines.Machine) finding {
 	watchdog, _ := f.programs.report(machine.ID, remote.Watchdog)
 	switch {
 	case watchdog.Crashes > 0:
-		return faulty.because("check.graphics.crashes")
+		return windowCrashes.because("check.graphics.crashes")
 	case s.InSetUp:
-		return faulty.because("check.graphics.in_set_up")
+		return windowInSetUp.because("check.graphics.in_set_up")
 	case isOpen && watchdog.NoMonitor: // no fault, since televisions are switched off for the night
 		return unknown.because("check.graphics.no_monitor")
 	case isOpen:
 		return good.because("check.graphics.good")
 	case f.isScreenDark(machine):
-		return faulty.because("check.graphics.dark")
+		return screenDark.because("check.graphics.dark")
 	}
 	return unreported.because("check.graphics.closed")
 }
@@ -67,7 +67,7 @@ func checkSound(s remote.Status, isDesk bool) finding {
 	case s.Sound == remote.NoSound && isDesk:
 		return optional.because("check.sound.none_at_desk")
 	case s.Sound == remote.NoSound:
-		return finding{verdict: faulty, text: soundAdvice(s)}
+		return finding{verdict: faulty, fault: soundMissing, text: soundAdvice(s)}
 	case isTurnedDown(s): // an amplifier may make up for it
 		return finding{verdict: unknown, text: soundAdvice(s)}
 	case s.Volume > 0 && s.HasPlayed:
@@ -97,7 +97,7 @@ func (f fleet) checkVoice(s remote.Status) finding {
 
 	found := good.because("check.voice.good")
 	if missing != nil {
-		found = faulty.because("check.voice.missing", "Languages", strings.Join(missing, ", ")).acceptableAs(machines.VoiceMissing)
+		found = voiceMissing.because("check.voice.missing", "Languages", strings.Join(missing, ", ")).acceptableAs(machines.VoiceMissing)
 	}
 	if s.Voices != "" { // a synthesiser is in use
 		found.text = phrase.T("check.voice.named", "Finding", i18n.Localize(f.env.Lang, found.text), "Voices", s.Synthesisers)
@@ -107,18 +107,18 @@ func (f fleet) checkVoice(s remote.Status) finding {
 
 func (f fleet) checkPrinter(machine machines.Machine, s remote.Status) finding {
 	if advice := f.networkPrinterAdvice(machine); !advice.Empty() {
-		return finding{verdict: faulty, text: advice}
+		return finding{verdict: faulty, fault: printerNotAtAddress, text: advice}
 	}
 
 	switch c := printerstate.Condition(s.Printer); {
 	case c == "":
 		return notReported
 	case c == printerstate.NoPrinter:
-		return faulty.because("check.printer.none").acceptableAs(machines.NoPrinter)
+		return printerMissing.because("check.printer.none").acceptableAs(machines.NoPrinter)
 	case c.HasProblem():
-		return faulty.because("check.printer.trouble", "Trouble", i18n.Localize(f.env.Lang, phrase.T(c.Key())))
+		return printerInTrouble.because("check.printer.trouble", "Trouble", i18n.Localize(f.env.Lang, phrase.T(c.Key())))
 	case s.TestTicket == remote.Failed:
-		return faulty.because("check.printer.failed")
+		return testTicketFailed.because("check.printer.failed")
 	case c == printerstate.Unknown:
 		return unknown.because("check.printer.mute")
 	case s.TestTicket == remote.Passed:
@@ -146,7 +146,7 @@ func checkTouch(s remote.Status) finding {
 	case s.Touch == remote.Passed:
 		return good.because("check.touch.good")
 	case s.Touch == remote.Failed:
-		return faulty.because("check.touch.off")
+		return touchOff.because("check.touch.off")
 	}
 	return unknown.because("check.touch.untested")
 }
@@ -166,7 +166,7 @@ func checkKeys(s remote.Status) finding {
 	case remote.Passed:
 		return good.because("check.keys.good")
 	case remote.Failed:
-		return faulty.because("check.keys.failed")
+		return hotkeysFailed.because("check.keys.failed")
 	case remote.Forbidden: // shortcuts that were set by hand may work
 		return unknown.because("check.keys.forbidden")
 	}

@@ -33,7 +33,7 @@ func (f fleet) checkNetwork(machine machines.Machine) finding {
 		return notReported
 	}
 	if other := f.unreachablePeerName(status); other != "" {
-		return faulty.because("check.network.cannot_call", "Name", other)
+		return cannotCallOut.because("check.network.cannot_call", "Name", other)
 	}
 
 	callers := map[callResult][]string{}
@@ -47,7 +47,7 @@ func (f fleet) checkNetwork(machine machines.Machine) finding {
 	// The worst result decides.
 	switch {
 	case callers[callFails] != nil:
-		return faulty.because("check.network.uncalled", "Names", strings.Join(callers[callFails], "; "))
+		return cannotBeCalled.because("check.network.uncalled", "Names", strings.Join(callers[callFails], "; "))
 	case callers[callUntried] != nil:
 		return unreported.because("check.network.untried", "Names", strings.Join(callers[callUntried], "; "))
 	case callers[callWorks] != nil:
@@ -103,13 +103,13 @@ func (f fleet) checkSilence(machine machines.Machine) finding {
 	case !f.contact.Current: // this window cannot reach the office, so it knows nothing
 		return unreported.because("check.network.no_contact")
 	case f.isOnButSilent(machine): // a program runs there, but its member does not answer
-		return faulty.because("check.network.closed")
+		return portClosed.because("check.network.closed")
 	case runs || f.isNewcomer(machine):
 		return starting
 	case machine.Keeps && !known:
 		return notReported
 	case f.isSilent(machine): // it has a member, and is meant to stay on
-		return faulty.because("computers.nothing_runs")
+		return nothingRuns.because("computers.nothing_runs")
 	}
 	return unreported.because("check.network.off")
 }

@@ -39,7 +39,7 @@ func (f fleet) isOutputWrong(machine machines.Machine) bool {
 func (f fleet) checkOutput(machine machines.Machine, s remote.Status, isDesk bool) finding {
 	switch {
 	case f.isOutputWrong(machine):
-		return faulty.because("check.sound.other_output", "Output", s.Output, "Usual", s.UsualOutput)
+		return outputChanged.because("check.sound.other_output", "Output", s.Output, "Usual", s.UsualOutput)
 	case f.hasOtherOutput(machine):
 		return unknown.because("check.sound.other_output_idle", "Output", s.Output, "Usual", s.UsualOutput)
 	}

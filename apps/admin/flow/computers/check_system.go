@@ -27,9 +27,9 @@ func (f fleet) checkSleep(machine machines.Machine) finding {
 	case !status.Reachable || machine.Level < feature.SleepAndNetworkChecks:
 		return notReported
 	case status.MaySleep:
-		return faulty.because("check.sleep.may").acceptableAs(machines.MaySleep)
+		return sleepAllowed.because("check.sleep.may").acceptableAs(machines.MaySleep)
 	case status.FastStartup && isShutDownAtNight:
-		return faulty.because("check.sleep.fast_startup")
+		return fastStartupOn.because("check.sleep.fast_startup")
 	case status.FastStartup:
 		return good.because("check.sleep.good_while_on")
 	}
@@ -45,7 +45,7 @@ func (f fleet) checkClock(machine machines.Machine) finding {
 	case !f.reportsClock(machine):
 		return notReported
 	case hasWrongClock(c):
-		return faulty.because("check.clock.off", "By", i18n.Localize(f.env.Lang, phrase.Difference(c.ClockOffset)))
+		return clockWrong.because("check.clock.off", "By", i18n.Localize(f.env.Lang, phrase.Difference(c.ClockOffset)))
 	case f.majorityOffset != 0: // it agrees with most clocks, although the office's time does not
 		return good.because("check.clock.like_most")
 	}
@@ -55,9 +55,9 @@ func (f fleet) checkClock(machine machines.Machine) finding {
 func (f fleet) checkDisk(machine machines.Machine) finding {
 	switch c := f.measuredStatus(machine); {
 	case c.DiskWarning:
-		return faulty.because("check.disk.full")
+		return diskFull.because("check.disk.full")
 	case f.wasRepairedLately(c):
-		return faulty.because("check.disk.repaired")
+		return diskRepaired.because("check.disk.repaired")
 	case c.DiskFree > 0:
 		return good.because("check.disk.good", "Size", formatSize(f.env.Lang, c.DiskFree))
 	}
@@ -72,9 +72,9 @@ func (f fleet) checkStart(machine machines.Machine) finding {
 	window, isOpen := f.programs.report(machine.ID, string(machine.Role))
 	switch {
 	case member.Reachable && f.lacksProgram(machine, remote.Service):
-		return f.missingStarter("check.start.no_service", member.Started)
+		return f.missingStarter(serviceMissing.because("check.start.no_service"), member.Started)
 	case isOpen && isPublic(window.Program) && f.lacksProgram(machine, remote.Watchdog):
-		return f.missingStarter("check.start.no_watchdog", window.Started)
+		return f.missingStarter(watchdogMissing.because("check.start.no_watchdog"), window.Started)
 	}
 	return unknown.because("check.start.try")
 }
@@ -87,9 +87,9 @@ func (f fleet) lacksProgram(machine machines.Machine, program string) bool {
 
 // missingStarter returns the finding about a program that has run since started without the service
 // or watchdog that should start it. At first, the starter's report may still be on the way.
-func (f fleet) missingStarter(key string, started queue.Moment) finding {
+func (f fleet) missingStarter(found finding, started queue.Moment) finding {
 	if f.now.Since(started) <= firstStartTimeout {
 		return starting
 	}
-	return faulty.because(key).acceptableAs(machines.NoAutostart)
+	return found.acceptableAs(machines.NoAutostart)
 }

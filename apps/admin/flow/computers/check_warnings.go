@@ -34,7 +34,7 @@ func (f fleet) sharedFaults() (all []sharedFault) {
 				continue
 			}
 
-			cause := causeOf(line, machine)
+			cause := causeOf(line.fault, machine.ID)
 			if i := slices.IndexFunc(all, func(known sharedFault) bool { return known.cause == cause }); i >= 0 {
 				all[i].machines = append(all[i].machines, machine)
 			} else {
@@ -45,13 +45,13 @@ func (f fleet) sharedFaults() (all []sharedFault) {
 	return all
 }
 
-// causeOf returns the cause of the warning about a faulty line. Lines with the same wording share a
-// cause, except for missing voices, since each machine may lack other languages.
-func causeOf(line checkLine, machine machines.Machine) string {
-	if line.topic == "voice" {
-		return line.text.Key + "/" + string(machine.ID)
+// causeOf returns the cause of the warning about a machine's fault. Each machine has its own warning about
+// missing voices, since each may lack other languages.
+func causeOf(found checkFault, machine machines.ID) string {
+	if found == voiceMissing {
+		return string(found) + "/" + string(machine)
 	}
-	return line.text.Key
+	return string(found)
 }
 
 // sharedFaultWarning returns the warning about a fault. It leads to the first machine's check.

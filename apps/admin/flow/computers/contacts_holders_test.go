@@ -108,7 +108,7 @@ func TestAnAgreedCopyDoesNotPassToAnotherRole(t *testing.T) {
 	w := openOn(t, oneHolder())
 	w.adds(machines.Desk)
 	w.press(nextID)
-	w.tell(InviteFailed{Reason: "admin.line_no_code"})
+	w.tell(InviteFailed{Failure: NoAnswer()})
 	w.m.invite.setRole(machines.Editor)
 	w.press(nextID)
 	if got := w.last().(Invite); got.Role != machines.Editor || got.StoresData {
@@ -158,7 +158,7 @@ func TestAClerksComputerJoinsAgainAsAHolder(t *testing.T) {
 			t.Fatalf("got %+v, want the desk's removal", removal)
 		}
 		s.Machines.Machines[1].Revoked = noon
-		w.tell(feed.Update{State: s, Now: noon}, feed.Answered{Tag: removal.Tag}, InviteFailed{Reason: "admin.line_no_code"})
+		w.tell(feed.Update{State: s, Now: noon}, feed.Answered{Tag: removal.Tag}, InviteFailed{Failure: NoAnswer()})
 		w.press(nextID)
 		want := Invite{Name: "Room 2", Role: machines.Desk, StoresData: true}
 		if !slices.Equal(w.sent[len(w.sent)-2:], []any{want, want}) {

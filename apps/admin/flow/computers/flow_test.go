@@ -167,7 +167,7 @@ func TestAComputerThatTheKeyHasReplacedIsToBeRemoved(t *testing.T) {
 // The error about a failed request for a code disappears when contact returns.
 func TestReconnectingClearsTheNoContactError(t *testing.T) {
 	w := open(t, keeper("a", "Back office"))
-	w.tell(InviteFailed{Reason: "admin.line_no_code"})
+	w.tell(InviteFailed{Failure: NoAnswer()})
 	if w.page().Line.Text.Empty() {
 		t.Fatal("nobody is told why there is no code")
 	}

@@ -83,11 +83,17 @@ type Invited struct {
 	Expires    queue.Moment // of the short code
 }
 
-// InviteFailed reports that Invite failed. Reason is a catalogue key.
-type InviteFailed struct{ Reason string }
+// InviteFailed reports that Invite failed.
+type InviteFailed struct{ Failure }
 
-// NoAnswer is the Reason of an InviteFailed or a FileSaved if the office has not answered.
-const NoAnswer = "admin.line_no_code"
+// Failure says why an invitation or a file could not be made.
+type Failure struct {
+	Reason       string // a catalogue key; empty if nothing has failed
+	IsUnanswered bool   // the office has not answered
+}
+
+// NoAnswer returns the failure that the office has not answered.
+func NoAnswer() Failure { return Failure{Reason: "admin.line_no_code", IsUnanswered: true} }
 
 // JoinRequested reports that a machine awaits confirmation, and the digits on its screen.
 type JoinRequested struct {

@@ -127,7 +127,7 @@ func (m *Model) onEvent(msg any) {
 		m.onInvited(msg)
 	case InviteFailed:
 		m.invite.isRequested = false
-		m.warnOfFailure(msg.Reason)
+		m.warnOfFailure(msg.Failure)
 	case JoinRequested:
 		m.onJoinRequested(msg)
 	case JoinAbandoned:
@@ -201,11 +201,11 @@ func (m *Model) show(to pageID) {
 func (m *Model) warn(key string, pairs ...string) { m.nav.Warn(phrase.T(key, pairs...)) }
 
 // warnOfFailure shows why an invitation or a file could not be made.
-func (m *Model) warnOfFailure(reason string) {
-	if reason == NoAnswer {
-		m.nav.SetNoticeAbout(nav.NoContact, page.Warn(reason))
+func (m *Model) warnOfFailure(failure Failure) {
+	if failure.IsUnanswered {
+		m.nav.SetNoticeAbout(nav.NoContact, page.Warn(failure.Reason))
 	} else {
-		m.warn(reason)
+		m.warn(failure.Reason)
 	}
 }
 

@@ -146,20 +146,23 @@ func (m *Model) openMenuPage(to pageID) {
 // Hits returns what the window's search can find in this section.
 func (m Model) Hits(w section.Env) (all []section.Hit) {
 	m.fleet = m.withEnv(w)
-	add := func(item string, name phrase.Text, keywords string) {
-		all = append(all, section.Hit{Open: section.Open{NavItem: section.Computers, Item: item}, Name: name, Keywords: keywords})
-	}
+	open := func(item string) section.Open { return section.Open{NavItem: section.Computers, Item: item} }
 
 	for _, b := range append([]screen.Item{m.addButton()}, m.menu()...) {
 		if !b.Off {
-			add(b.ID, b.Label, "")
+			all = append(all, section.Hit{Open: open(b.ID), Name: b.Label})
 		}
 	}
 	if m.isKnown {
-		add(checkItem(m.env.Self), phrase.T("check.title"), "")
+		all = append(all, section.Hit{Open: open(checkItem(m.env.Self)), Name: phrase.T("check.title")})
 	}
 	for _, machine := range m.list {
-		add(machineItem+":"+string(machine.ID), phrase.Literal(machine.Title()), strings.Join(m.addresses(machine), " "))
+		all = append(all, section.Hit{
+			Open:     open(machineItem + ":" + string(machine.ID)),
+			Name:     phrase.Literal(machine.Title()),
+			Keywords: strings.Join(m.addresses(machine), " "),
+			IsThing:  true,
+		})
 	}
 	return all
 }

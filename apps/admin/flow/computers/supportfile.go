@@ -18,10 +18,11 @@ type SaveSupportFile struct {
 	Checks string // of every computer, in English and without names
 }
 
-// FileSaved reports where a file was saved. If saving failed, Reason is a catalogue key.
+// FileSaved reports where a file was saved, or why it was not.
 type FileSaved struct {
-	Path, Reason string
-	ForSupport   bool
+	Path       string
+	ForSupport bool
+	Failure
 }
 
 // supportRequest returns the request for a support file, with an order for the logs of each program
@@ -72,7 +73,7 @@ func (m *Model) onFileSaved(f FileSaved) {
 	}
 
 	if f.Reason != "" {
-		m.warnOfFailure(f.Reason)
+		m.warnOfFailure(f.Failure)
 		return
 	}
 	if f.ForSupport {

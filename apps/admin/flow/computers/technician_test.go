@@ -135,7 +135,7 @@ func TestAnUpgradedOfficeReplacesByAFile(t *testing.T) {
 		w := officeAt(t, level, entrance)
 		w.m.beginReplacing(entrance)
 		w.press(saveAnswersID)
-		w.tell(FileSaved{Reason: "admin.line_no_code"})
+		w.tell(FileSaved{Failure: NoAnswer()})
 		w.press(saveAnswersID)
 		if len(w.sent) != want || want > 0 && w.last().(SaveAnswerFile).Replaces != entrance.ID {
 			t.Errorf("level %d: got the intents %+v, want %d for the kiosk", level, w.sent, want)

@@ -36,7 +36,7 @@ func TestAStoppedOfficeShowsTheWayBackAndNoOldHealth(t *testing.T) {
 	w.m.office.level = office.Level
 	w.press(replaceID)
 	w.press(nextID)
-	w.tell(InviteFailed{Reason: "admin.line_no_code"})
+	w.tell(InviteFailed{Failure: NoAnswer()})
 	wayBack("after Replace", i18n.Localize("en", w.page().Line.Text))
 	w.press(backID)
 	w.tell(feed.Contact{Current: true})

@@ -31,6 +31,10 @@ func (m Model) Hits(w section.Env) (all []section.Hit) {
 	add := func(item string, name phrase.Text, also string) {
 		all = append(all, section.Hit{Open: section.Open{NavItem: section.Content, Item: item}, Name: name, Keywords: also})
 	}
+	addThing := func(item string, name phrase.Text, also string) {
+		add(item, name, also)
+		all[len(all)-1].IsThing = true
+	}
 
 	ps.list.unit = plan.AllUnits // only in this copy of the model; the user's filter stays
 	var rows []signage.Announcement
@@ -39,7 +43,7 @@ func (m Model) Hits(w section.Env) (all []section.Hit) {
 		if c.isUnsaved {
 			prefix = unsavedRow
 		}
-		add(prefix+string(c.ID), titleOf(e), ps.office.findableWords(&e.Content)+" "+rowWords(&e.Content.Data))
+		addThing(prefix+string(c.ID), titleOf(e), ps.office.findableWords(&e.Content)+" "+rowWords(&e.Content.Data))
 		if !c.isUnsaved {
 			rows = append(rows, ps.office.announced.Rows(c.Item)...)
 		}
@@ -56,7 +60,7 @@ func (m Model) Hits(w section.Env) (all []section.Hit) {
 	}
 
 	for _, a := range rows { // last, so that the dates of a series do not crowd out its notice
-		add(rowHit+cancelform.Key(a), phrase.Literal(ps.office.announced.DatedTitle(a)), a.Row.Place)
+		addThing(rowHit+cancelform.Key(a), phrase.Literal(ps.office.announced.DatedTitle(a)), a.Row.Place)
 	}
 	return all
 }

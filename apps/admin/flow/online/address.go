@@ -40,7 +40,7 @@ func (m Model) addressVerdict() verdict {
 	report, _ := m.report()
 	isTooEarly := !report.Chosen || awaitsCertificate(report)
 	switch problem := m.tests.Probe.Address; {
-	case problem.Key == remote.NoAnswer && isTooEarly:
+	case problem.Kind == remote.SilentAddress && isTooEarly:
 		return waiting.because("online.address_waits")
 	case problem.IsSet():
 		return failure(problem)

@@ -127,7 +127,7 @@ func (pb *pageBuilder) ownCertificateForm() {
 // mayOverrule reports whether the files on the form were refused because no known authority has
 // signed them. The user may then install them anyway.
 func (m Model) mayOverrule() bool {
-	return m.failedChange.Problem.Key == remote.Untrusted && slices.Equal(m.failedChange.Change.Files, m.certificateFiles())
+	return m.failedChange.Problem.Kind == remote.UntrustedCertificate && slices.Equal(m.failedChange.Change.Files, m.certificateFiles())
 }
 
 // savedProxies returns the initial text of the proxies' field. It is empty for a proxy on the web

@@ -24,7 +24,7 @@ var served = remote.WebReport{
 
 var fresh = remote.WebReport{Serving: remote.ListenSettings{Listen: "127.0.0.1:8411", Proxies: loopback}}
 
-var unanswered = remote.ProbeResult{Address: remote.Problem{Key: "online.visit.no_answer"}}
+var unanswered = remote.ProbeResult{Address: remote.Problem{Key: "online.visit.no_answer", Kind: remote.SilentAddress}}
 
 // at is the section at one step, in an office whose web computer has been tested.
 func at(t *testing.T, id stepID, r remote.WebReport, v remote.ProbeResult) *manager {
@@ -58,7 +58,7 @@ func TestAStepIsDoneOnlyIfItsTestPasses(t *testing.T) {
 		{certificateStep, fresh, ending(5), working, "The proxy holds"},
 		{certificateStep, served, unanswered, waiting, "once the address answers"},
 		{certificateStep, served, ending(5), failing, "expires on 28.11.2026"},
-		{certificateStep, served, remote.ProbeResult{HTTPS: remote.Problem{Key: remote.Untrusted}}, failing, "intermediate"},
+		{certificateStep, served, remote.ProbeResult{HTTPS: remote.Problem{Key: "online.cert.untrusted", Kind: remote.UntrustedCertificate}}, failing, "intermediate"},
 		{certificateStep, filed, ending(90), working, "overrides this window"},
 		{statementStep, fresh, ending(90), toDo, "23.11.2026"},
 		{statementStep, old, ending(90), failing, "due for its yearly review"},
@@ -156,7 +156,7 @@ func TestAnUntrustedCertificateNeedsTheManagersWord(t *testing.T) {
 	if c.AllowUntrusted || c.Files[0] != `C:\a.pfx` || c.Password != "tajne" || c.Host != "queue.example.pl" || c.Serving.Listen != ":443" || c.Computer.Via != "m" {
 		t.Fatalf("got the change %+v, want the typed file and password for the site, on :443", c)
 	}
-	g.tell(SettingsChanged{c, remote.Problem{Key: remote.Untrusted}})
+	g.tell(SettingsChanged{c, remote.Problem{Key: "online.cert.untrusted", Kind: remote.UntrustedCertificate}})
 	if strings.Contains(fmt.Sprint(g.m.WithoutSecrets()), "tajne") {
 		t.Error("the password is still in the model after the window was locked")
 	}

@@ -23,7 +23,7 @@ type ChangeSettings struct {
 	Files          []string // of a new certificate, which must be valid for Host
 	Password       string
 	Host           string
-	AllowUntrusted bool // even if it is remote.Untrusted
+	AllowUntrusted bool // even if it is a remote.UntrustedCertificate
 
 	step  stepID      // the step that sent the change
 	saved page.Fields // that step's edits

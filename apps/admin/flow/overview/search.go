@@ -42,18 +42,18 @@ func (m Model) Hits() (all []section.Hit) {
 		return nil
 	}
 
-	add := func(item string, name phrase.Text, keywords string) {
-		open := section.Open{NavItem: section.Now, Item: item}
-		all = append(all, section.Hit{Open: open, Name: name, Keywords: keywords})
-	}
-
 	for _, item := range []string{messageID, hoursID, dayID} {
 		if action := m.officeActions()[item]; m.isPossible(action) && m.whyForbiddenEverywhere(action).Empty() {
-			add(item, action.label(), "")
+			all = append(all, section.Hit{Open: section.Open{NavItem: section.Now, Item: item}, Name: action.label()})
 		}
 	}
 	for _, d := range m.office.Queue.Plan.Departments {
-		add(departmentItem+string(d.ID), phrase.T("now.queue_of", "Department", m.shortName(d)), d.Name.In(m.lang))
+		all = append(all, section.Hit{
+			Open:     section.Open{NavItem: section.Now, Item: departmentItem + string(d.ID)},
+			Name:     phrase.T("now.queue_of", "Department", m.shortName(d)),
+			Keywords: d.Name.In(m.lang),
+			Family:   "queue",
+		})
 	}
 	return all
 }

@@ -15,7 +15,7 @@ func (m Model) Hits(w section.Env) (all []section.Hit) {
 	m.env = w
 	add := func(p pageID, id string, name phrase.Text, keywords string) {
 		open := section.Open{NavItem: section.Screens, Item: string(p) + ":" + id}
-		all = append(all, section.Hit{Open: open, Name: name, Keywords: keywords})
+		all = append(all, section.Hit{Open: open, Name: name, Keywords: keywords, IsThing: id != ""})
 	}
 
 	for _, p := range []pageID{atSources, atPlays, atAlerts} {

@@ -70,4 +70,8 @@ type Hit struct {
 	Open
 	Name     phrase.Text
 	Keywords string // further words that find it
+
+	// The search visits each page that a hit leads to, to learn its fields. These two spare it visits.
+	IsThing bool   // the hit is no page, but one of the office's things, such as a computer or a notice
+	Family  string // is shared by pages that are alike, such as the departments' queues; optional
 }

@@ -59,7 +59,9 @@ func partHits(part forms.Part, p *plan.Plan, lang string) (all []section.Hit) {
 			continue
 		}
 		for i := range l.Size(p) {
-			all = append(all, hit(part, "/"+l.Key(p, i), l.Row(p, i, lang).Text, itemKeywords(l, p, i, lang)))
+			item := hit(part, "/"+l.Key(p, i), l.Row(p, i, lang).Text, itemKeywords(l, p, i, lang))
+			item.IsThing = true
+			all = append(all, item)
 		}
 	}
 	return all

@@ -2,6 +2,7 @@ package setup
 
 import (
 	"slices"
+	"strings"
 	"sync"
 
 	"okienko/apps/admin/flow/section"
@@ -27,6 +28,7 @@ type FieldHit struct {
 	Label phrase.Text
 	Part  phrase.Text
 	ID    string // of the control that gets the focus
+	Name  string // the field's ID without the path of its item, such as "minutes"
 }
 
 // FieldHits returns the fields that the window's search can find. A hit leads to the selected item, or else
@@ -47,7 +49,7 @@ func (m Model) FieldHits() (all []FieldHit) {
 			if !isKnown[c.label] {
 				isKnown[c.label] = true
 				open := section.Open{NavItem: part.NavItem, Item: c.item}
-				all = append(all, FieldHit{Open: open, Label: phrase.T(c.label), Part: part.Name(), ID: c.control})
+				all = append(all, FieldHit{Open: open, Label: phrase.T(c.label), Part: part.Name(), ID: c.control, Name: c.name()})
 			}
 		}
 	}
@@ -56,10 +58,13 @@ func (m Model) FieldHits() (all []FieldHit) {
 
 // candidate is one place where a field with a label is edited.
 type candidate struct {
+	field   string // the field's ID
 	label   string // a key in the catalogue of texts
 	item    string // the Item of the section.Open that shows it
 	control string // the ID of the control that gets the focus
 }
+
+func (c candidate) name() string { return c.field[strings.LastIndex(c.field, ".")+1:] }
 
 // fieldSearch is what the candidates are derived from.
 type fieldSearch struct {
@@ -84,7 +89,7 @@ func (s fieldSearch) inPart(part forms.Part) (all []candidate) {
 	}
 	if part.ID == forms.DepartmentsPart {
 		for _, c := range newdepartment.Controls(s.plan.Lang()) {
-			all = append(all, candidate{c.Label, part.ID + "!" + controls.AddID + "departments", c.ID})
+			all = append(all, candidate{c.ID, c.Label, part.ID + "!" + controls.AddID + "departments", c.ID})
 		}
 	}
 	for _, l := range empty {
@@ -118,7 +123,7 @@ func (s fieldSearch) inList(l forms.List, button string) (all []candidate, empty
 		for _, f := range s.shownFields(l, s.plan, i) {
 			if !isKnown[f.Label] {
 				isKnown[f.Label] = true
-				all = append(all, candidate{f.Title().Key, pathItem + f.ID, f.ID})
+				all = append(all, candidate{f.ID, f.Title().Key, pathItem + f.ID, f.ID})
 			}
 			if f.Kind == forms.ListField {
 				found, emptyLists := s.inList(l.Inner(f.ID, i), f.ID)
@@ -154,19 +159,20 @@ func (s fieldSearch) inEmptyList(empty emptyList) (all []candidate) {
 
 	l.Add(s.scratch(), -1) // -1: there is no selected item to take defaults from
 	for _, f := range s.shownFields(l, s.scratch(), 0) {
-		all = append(all, candidate{f.Title().Key, pathItem + l.Path, empty.button})
+		all = append(all, candidate{f.ID, f.Title().Key, pathItem + l.Path, empty.button})
 	}
 	return all
 }
 
 // inBrands returns the controls of the page with crests and colours.
 func (s fieldSearch) inBrands() []candidate {
+	code := forms.Brands.Item(0) + ".colour"
 	all := []candidate{
-		{"setup.field.colour", forms.BrandPart, planeditor.SwatchesID},
-		{"brand.code", forms.BrandPart, forms.Brands.Item(0) + ".colour"},
+		{planeditor.SwatchesID, "setup.field.colour", forms.BrandPart, planeditor.SwatchesID},
+		{code, "brand.code", forms.BrandPart, code},
 	}
 	if len(s.plan.Units) > 0 {
-		all = append(all, candidate{"brand.whose", forms.BrandPart, forms.BrandPart})
+		all = append(all, candidate{forms.BrandPart, "brand.whose", forms.BrandPart, forms.BrandPart})
 	}
 	return all
 }

@@ -93,17 +93,17 @@ func (pb *pageBuilder) addFigures() {
 
 // Hits lists the topics and the exports for the search.
 func Hits(lang string, maySeeClerks bool) (all []section.Hit) {
-	add := func(item string, name phrase.Text) {
-		all = append(all, section.Hit{Open: section.Open{NavItem: section.Statistics, Item: item}, Name: name})
+	add := func(item string, name phrase.Text, family string) {
+		all = append(all, section.Hit{Open: section.Open{NavItem: section.Statistics, Item: item}, Name: name, Family: family})
 	}
 	for _, t := range topics {
-		add(t.id, phrase.T("figures.hit", "Topic", i18n.Localize(lang, t.name()))) // "Desks" alone would hide the page that sets them up
+		add(t.id, phrase.T("figures.hit", "Topic", i18n.Localize(lang, t.name())), "topic") // "Desks" alone would hide the page that sets them up
 	}
 	if maySeeClerks {
-		add(clerksID, phrase.T("figures.hit", "Topic", i18n.Localize(lang, phrase.T("figures.do_by.clerk"))))
+		add(clerksID, phrase.T("figures.hit", "Topic", i18n.Localize(lang, phrase.T("figures.do_by.clerk"))), "topic")
 	}
 	for _, e := range exports {
-		add(e.id, e.name())
+		add(e.id, e.name(), "")
 	}
 	return all
 }

@@ -272,8 +272,8 @@ func RoleName(p *plan.Plan, id plan.RoleID, lang string) phrase.Text {
 	if own, found := ownRole(p, id); found {
 		return phrase.Literal(own.Name.In(lang))
 	}
-	if key := "usualrole." + string(id); i18n.Has(key) {
-		return phrase.T(key)
+	if _, isBuiltIn := p.Role(id); isBuiltIn {
+		return phrase.T("usualrole." + string(id))
 	}
 	return phrase.Literal(string(id))
 }
