@@ -46,7 +46,8 @@ func TestWhatABrowserWouldWarnOf(t *testing.T) {
 		"": {"Kolejka.gmina.example", 0, 2}, "other_name": {"gmina.example", 0, 2}, "untrusted": {"a.gmina.example", 0, 1},
 		"expired": {"a.gmina.example", 91, 2}, "early": {"a.gmina.example", -1, 2},
 	} {
-		if p := (Browser{o.Roots(), time.Now().AddDate(0, 0, c.days)}).CheckCertificates(chain[:c.links], c.host); strings.TrimPrefix(p.Key, "online.cert.") != want {
+		p := Browser{o.Roots(), time.Now().AddDate(0, 0, c.days)}.CheckCertificates(chain[:c.links], c.host)
+		if strings.TrimPrefix(p.Key, "online.cert.") != want || (p.Kind == remote.UntrustedCertificate) != (want == "untrusted") {
 			t.Errorf("got %+v, want %q", p, want)
 		}
 	}
@@ -81,6 +82,9 @@ func TestAVisitTellsWhatAnswers(t *testing.T) {
 		v := Browser{o.Roots(), time.Now()}.Probe(t.Context(), address, []remote.WebReport{{Secret: "ours", Statement: remote.Statement{Contact: "Sekretariat"}}})
 		if strings.ReplaceAll(v.Address.Key+"|"+v.HTTPS.Key+v.HTTPS.Param, "online.visit.", "") != want || v.Statement {
 			t.Errorf("%s: %+v, want %q", address, v, want)
+		}
+		if got, want := v.Address.Kind == remote.SilentAddress, want == "no_answer|"; got != want {
+			t.Errorf("%s: got a silent address: %t, want %t", address, got, want)
 		}
 	}
 }
