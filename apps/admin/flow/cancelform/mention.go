@@ -2,8 +2,6 @@ package cancelform
 
 import (
 	"cmp"
-	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -47,10 +45,9 @@ func (o Env) namesEvent(i signage.Item, event signage.Announcement) bool {
 		return true
 	}
 
-	lang := string(c.Main())
 	day := begins.Time().In(o.Zone)
 	text := strings.Join([]string{c.MainTitle(), c.Text.Own(c.Main()), c.Timing.AsTyped}, "\n")
-	return textmatch.MatchesPrefixes(text, title(event)) || namesDay(text, lang, day) || namesSingleWeekday(text, day.Weekday())
+	return textmatch.MatchesPrefixes(text, title(event)) || namesDay(text, day) || namesSingleWeekday(text, day.Weekday())
 }
 
 // namesSingleWeekday reports whether a text names a weekday, as in "w sobotę" (on Saturday). A
@@ -65,11 +62,4 @@ func namesSingleWeekday(text string, day time.Weekday) bool {
 		}
 	}
 	return false
-}
-
-// hasDayNumber reports whether a text contains a day of the month. "5 maja" and "05.06" contain the
-// 5th, but "15", "5:30" and "12.05" do not.
-func hasDayNumber(text string, day int) bool {
-	number := regexp.MustCompile(fmt.Sprintf(`(^|[^\d:.])0?%d($|[^\d:])`, day))
-	return number.MatchString(text)
 }

@@ -34,13 +34,17 @@ type candidate struct {
 	words    int // the number of words that it shares with them
 }
 
-// reason says why a likely candidate is listed. It is empty for the less likely ones.
+// reason says why a candidate is listed. It is empty if its own words and date show that.
 func (c candidate) reason() phrase.Text {
 	switch c.relation {
 	case isSameEvent:
 		return phrase.T("calloff.same_event")
 	case sharesWords:
 		return phrase.T("calloff.similar")
+	case mayMentionEvent:
+		if isUnreadable(c.Item) {
+			return phrase.T("calloff.no_words")
+		}
 	}
 	return phrase.Text{}
 }
@@ -55,6 +59,9 @@ func (o Env) candidates(chosen []signage.Announcement) (all []candidate) {
 	sameDays := o.onSameDays(chosen)
 	for _, a := range sameDays {
 		words := sharedWords(a, chosen)
+		if isDayUnknown := isUndated(a) || isUndated(chosen[0]); isDayUnknown {
+			words = o.tellingWords(a, chosen)
+		}
 		if relation := o.relationOf(a, chosen, words); relation != isUnrelated {
 			all = append(all, candidate{a, relation, words})
 		}
@@ -64,7 +71,7 @@ func (o Env) candidates(chosen []signage.Announcement) (all []candidate) {
 		if a.IsRow() {
 			continue
 		}
-		if words := sharedWords(a, chosen); words > 0 {
+		if words := o.tellingWords(a, chosen); words > 0 {
 			all = append(all, candidate{a, isOfOtherDay, words})
 		}
 	}
@@ -75,13 +82,26 @@ func (o Env) candidates(chosen []signage.Announcement) (all []candidate) {
 	return all
 }
 
+// tellingWords is [sharedWords] for an announcement whose date does not tie it to the chosen ones.
+// Nearly any two notices share a word, so the words count only if both name the same day or have
+// the same subject.
+func (o Env) tellingWords(a signage.Announcement, chosen []signage.Announcement) (most int) {
+	for _, event := range chosen {
+		words := sharedWords(a, []signage.Announcement{event})
+		if words > most && (o.shareDay(a, event) || shareSubject(a, event)) {
+			most = words
+		}
+	}
+	return most
+}
+
 // relationOf classifies one of the results of [Env.onSameDays]. words is the number of words that
 // it shares with the chosen announcements.
 //
 // A common day alone relates nothing. The exception is a poster or a film that has no words to
 // compare (isUnreadable), and the last two cases handle it. If the chosen item is such a poster, a
 // dated announcement is listed if the poster ends on its day or otherwise names it. If a is such a
-// poster, it is listed if it stays published until the chosen event.
+// poster, it is listed if the chosen event has a day, and a stays published until then.
 func (o Env) relationOf(a signage.Announcement, chosen []signage.Announcement, words int) relation {
 	hasTitleAndTime := func(event signage.Announcement) bool {
 		return !isUndated(a) && startTime(a) == startTime(event) && strings.EqualFold(title(a), title(event))
@@ -96,11 +116,11 @@ func (o Env) relationOf(a signage.Announcement, chosen []signage.Announcement, w
 		return isSameEvent
 	case words > 0 || slices.ContainsFunc(chosen, sharesTitle):
 		return sharesWords
-	case isUndated(chosen[0]):
-		if isUnreadable(chosen[0].Item) && !isUndated(a) && o.namesEvent(chosen[0].Item, a) {
+	case isUndated(chosen[0]) && isUnreadable(chosen[0].Item):
+		if !isUndated(a) && o.namesEvent(chosen[0].Item, a) {
 			return mayMentionEvent
 		}
-	case isUndated(a) && isUnreadable(a.Item) && o.mayMention(a.Item, chosen):
+	case isUndated(a) && isUnreadable(a.Item) && len(o.daysOf(chosen[0])) > 0 && o.mayMention(a.Item, chosen):
 		return mayMentionEvent
 	}
 	return isUnrelated

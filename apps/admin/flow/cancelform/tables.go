@@ -1,12 +1,9 @@
 package cancelform
 
 import (
-	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
@@ -84,41 +81,12 @@ func (o Env) rowMentions(cells []string, lang string, a signage.Announcement) bo
 	words := strings.Fields(title(a))
 	shared := len(slices.DeleteFunc(slices.Clone(words), func(word string) bool { return !hasWordOf(text, word) }))
 	switch {
-	case !hasDate(text, lang):
+	case len(daysIn(text)) == 0:
 		return shared > 1 || (shared == 1 && len(words) == 1)
 	case isUndated(a):
 		return shared > 0
 	}
 
 	day := startTime(a).Time().In(o.Zone)
-	return slices.ContainsFunc(cells, func(cell string) bool { return namesDay(cell, lang, day) })
-}
-
-// numericDate matches a day with its month, such as "5.02" or "05/02", or a date such as
-// "2027-02-05".
-var numericDate = regexp.MustCompile(`\b\d\d?[./](?:0[1-9]|1[0-2])\b|\d{4}-\d\d-\d\d`)
-
-// hasDate reports whether a text contains a date, in digits or with the name of a month.
-func hasDate(text, lang string) bool {
-	for month := time.January; month <= time.December; month++ {
-		if namesMonth(text, lang, month) {
-			return true
-		}
-	}
-	return numericDate.MatchString(text)
-}
-
-// namesMonth reports whether a text contains a month's name in the form that follows a day, as in
-// "12 lutego" (12 February).
-func namesMonth(text, lang string, month time.Month) bool {
-	firstDay := i18n.DayOfMonth(lang, time.Date(2000, month, 1, 0, 0, 0, 0, time.UTC))
-	return strings.Contains(strings.ToLower(text), strings.ToLower(strings.TrimPrefix(firstDay, "1")))
-}
-
-// namesDay reports whether a cell mentions a day, as in "05.02.2027" or "5 i 12 lutego" (5 and 12
-// February).
-func namesDay(cell, lang string, day time.Time) bool {
-	// For 5 February 2027, this matches "5.02", "05/02" and "2027-02-05", but not "15.02".
-	inDigits := regexp.MustCompile(fmt.Sprintf(`(?:^|[^\d.])0?%d[./]%02d\b|%s`, day.Day(), day.Month(), day.Format(time.DateOnly)))
-	return inDigits.MatchString(cell) || (namesMonth(cell, lang, day.Month()) && hasDayNumber(cell, day.Day()))
+	return slices.ContainsFunc(cells, func(cell string) bool { return namesDay(cell, day) })
 }

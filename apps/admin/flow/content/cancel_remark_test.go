@@ -178,3 +178,30 @@ func TestApprovingOneRemarkNamesTheOtherThatWaits(t *testing.T) {
 	w.Press("approve_remark")
 	equal(t, "another waits", strings.Contains(w.Text(), "czeka jeszcze"), false)
 }
+
+func TestOneCommonWordDoesNotRelateNoticesOfOtherDays(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	for title, text := range map[string]string{
+		"Brak wody w Łazach":    "Prace potrwają do wieczora.",
+		"Klub seniora":          "Kolejne spotkanie 12 grudnia.",
+		"Konsultacje budżetu":   "Każde spotkanie jest otwarte.",
+		"Podatek do 15 grudnia": "",
+		"Wieczór w bibliotece":  "Spotkanie zaczyna się 5 grudnia o 17:00.",
+		"Zapisy do czytelni":    "Gościmy Martę Zielińską.",
+		"Spotkanie 5 grudnia z Martą Zielińską w Łazach": "",
+	} {
+		hangIn(w, "gok", title, signage.Content{Kind: signage.Notice, Text: signage.Text{PL: text}})
+	}
+	w.Pick("items", "Spotkanie 5")
+	w.Press("call_off")
+	equal(t, "offered", slices.Sorted(slices.Values(untickedIn(w, "others"))), []string{"Wieczór w bibliotece", "Zapisy do czytelni"})
+}
+
+func TestAPosterWithoutWordsIsOfferedWithItsReason(t *testing.T) {
+	w := withPlay(t)
+	hangIn(w, "gok", "Bal", signage.Content{Kind: signage.Notice, Text: signage.Text{PL: "Tańczymy 6 grudnia."}})
+	w.Pick("items", "Bal")
+	w.Press("call_off")
+	equal(t, "offered", untickedIn(w, "others"), []string{"Afisz"})
+	w.WantText("sam obraz: sprawdź")
+}

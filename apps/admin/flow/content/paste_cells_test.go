@@ -103,12 +103,17 @@ func TestPastedHoursStayOffTheSlideOfTheCalendarsHours(t *testing.T) {
 
 func TestCancellingNamesTheTablesThatAnnounceTheEvent(t *testing.T) {
 	for row, isNamed := range map[string]bool{
-		"05.12.2026;Teatr":            true,
-		"5 i 12 grudnia;Teatr":        true,
-		"sobota;Koncert Noworoczny":   true,
-		"15.12.2026;Koncert kolęd":    false,
-		"Bilet na koncert;20 zł":      false,
-		"05.12.2026;Koncert odwołany": false,
+		"05.12.2026;Teatr":               true,
+		"2026-12-05;Teatr":               true,
+		"05/12;Teatr":                    true,
+		"5.12;Teatr":                     true,
+		"5 December;Teatr":               true,
+		"5 listopada i 12 grudnia;Teatr": false,
+		"5 i 12 grudnia;Teatr":           true,
+		"sobota;Koncert Noworoczny":      true,
+		"15.12.2026;Koncert kolęd":       false,
+		"Bilet na koncert;20 zł":         false,
+		"05.12.2026;Koncert odwołany":    false,
 	} {
 		w := as(t, contenttest.Editor)
 		grid := signage.Grid{Header: []string{"Kiedy", "Co"}, Rows: [][]string{strings.Split(row, ";")}}
