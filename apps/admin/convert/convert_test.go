@@ -248,7 +248,7 @@ func TestACalendarWithoutAZoneIsInTheGivenOne(t *testing.T) {
 func TestTitles(t *testing.T) {
 	for name, want := range map[string]string{
 		"święto_plonów.pdf": "Święto plonów", "2027 ferie.pdf": "2027 ferie", "Skansen 2027.jpg": "Skansen 2027", ".jpg": "",
-		"IMG_2034.JPG": "", "20261224_181500.jpg": "", "IMG-20261224-WA0003.jpg": "", "Zrzut ekranu 2026-12-24 181500.png": "",
+		"IMG_2034.JPG": "", "skan_0012.pdf": "", "20261224_181500.jpg": "", "IMG-20261224-WA0003.jpg": "", "Zrzut ekranu 2026-12-24 181500.png": "",
 	} {
 		if got := titleOf(name); got != want {
 			t.Errorf("%s: %q, want %q", name, got, want)

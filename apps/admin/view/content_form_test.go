@@ -19,7 +19,7 @@ func TestTheCommonForm(t *testing.T) {
 	w.Press("new")
 	w.Pick("kinds", "outage")
 	w.Send(page.Chose{ID: "topic", Option: 4})
-	w.Type("at", "4-15 grudnia", "streets", "ul. Szkolna od Polnej do Leśnej", "text", "Objazd prowadzi ulicami Polną i Ogrodową.")
+	w.Type("title", "Utrudnienia w ruchu", "at", "4-15 grudnia", "streets", "ul. Szkolna od Polnej do Leśnej", "text", "Objazd prowadzi ulicami Polną i Ogrodową.")
 	drop("objazd.jpg")
 	all["outage"] = withPreview(t, w, "floor-plan")
 	w.Press("publish", "new")

@@ -313,7 +313,7 @@ func roundScenes(t *testing.T, all map[string]flow.Model) {
 	w.Press("publish", "new")
 	w.Pick("kinds", "outage")
 	w.Send(page.Chose{ID: "topic"})
-	w.Type("at", "4-8 stycznia, godz. 8-15", "streets", "ul. Polna 1–20\nul. Szkolna", "text", "Beczkowóz stanie przy szkole.")
+	w.Type("title", "Brak wody", "at", "4-8 stycznia, godz. 8-15", "streets", "ul. Polna 1–20\nul. Szkolna", "text", "Beczkowóz stanie przy szkole.")
 	scene("outage")
 	w.Press("preview_width")
 	scene("widened")

@@ -142,7 +142,7 @@ func (n *newcomer) hasAGalleryApproved(foyer *newcomer) {
 	foyer.seesPoster()
 
 	n.opens("Wystawa")
-	n.presses("F2")
+	n.presses("Return")
 	n.sees(label.Of("editor.choose.pictures"))
 	n.types("Pokaz")
 	n.presses("F7")

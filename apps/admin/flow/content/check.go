@@ -6,6 +6,7 @@ import (
 
 	"okienko/apps/admin/flow/pastetext"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/builder"
 	"okienko/internal/ui/screen"
 	"okienko/office/signage"
 )
@@ -24,7 +25,16 @@ type textPrompt struct {
 	fix       func()       // nil if the user has to fix the item by hand
 	manualFix dateMismatch // the field that gets the focus in that case
 
+	choices []promptChoice // offered instead of a fix, if the question has several answers
+
 	keepLabel phrase.Text // labels the answer that changes nothing
+}
+
+// promptChoice is one of several answers to a prompt.
+type promptChoice struct {
+	id    string
+	label phrase.Text
+	take  func()
 }
 
 // checkState records what the user has been asked about the edited item. It is not stored.
@@ -66,8 +76,8 @@ func (it editedItem) pendingPrompts() (all []textPrompt) {
 	finders := []func() (textPrompt, bool){it.webContactsPrompt, it.movedEndPrompt, it.gapPrompt, it.doublingPrompt}
 	if !it.wasSentAsItIs() {
 		finders = append(finders,
-			it.mailBoilerplatePrompt, it.wrongWeekdayPrompt, it.closurePrompt, it.warningStartPrompt,
-			it.extendedEndPrompt, it.relativeDayPrompt,
+			it.mailBoilerplatePrompt, it.wrongWeekdayPrompt, it.closurePrompt,
+			it.warningLevelPrompt, it.warningStartPrompt, it.extendedEndPrompt, it.relativeDayPrompt,
 		)
 	}
 
@@ -118,18 +128,24 @@ func (pb *editorPages) promptNote() {
 	}
 	prompt := pending[at]
 
-	fix := pb.Button(prompt.id+"_edit", phrase.T("editor.do.correct"), func() { pb.focusMismatch(prompt.manualFix) })
-	if prompt.fix != nil {
-		fix = pb.answerButton(prompt.id+"_yes", prompt.fixLabel, func() {
-			prompt.fix()
+	answer := func(id string, label phrase.Text, change func()) screen.Item {
+		return pb.answerButton(prompt.id+"_"+id, label, func() {
+			change()
 			checks.open = ""
 		})
 	}
-	keep := pb.answerButton(prompt.id+"_no", prompt.keepLabel, func() {
-		checks.dismissed = append(slices.Clip(checks.dismissed), prompt.id)
-		checks.open = ""
-	})
-	pb.Warning(prompt.text, fix, keep)
+
+	var buttons []screen.Item
+	switch {
+	case prompt.choices != nil:
+		buttons = builder.Map(prompt.choices, func(c promptChoice) screen.Item { return answer(c.id, c.label, c.take) })
+	case prompt.fix != nil:
+		buttons = append(buttons, answer("yes", prompt.fixLabel, prompt.fix))
+	default:
+		buttons = append(buttons, pb.Button(prompt.id+"_edit", phrase.T("editor.do.correct"), func() { pb.focusMismatch(prompt.manualFix) }))
+	}
+	keep := answer("no", prompt.keepLabel, func() { checks.dismissed = append(slices.Clip(checks.dismissed), prompt.id) })
+	pb.Warning(prompt.text, append(buttons, keep)...)
 }
 
 // answerButton returns a button that changes the edited item, and then goes on publishing it. If it

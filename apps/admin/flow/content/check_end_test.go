@@ -11,46 +11,6 @@ import (
 	"okienko/office/signage"
 )
 
-func TestTheFirstAnswerGivesAPastedNoticeItsDateAndEnd(t *testing.T) {
-	for text, want := range map[string][3]queue.Moment{ // the event's beginning and end, and the item's end
-		"Wystawa\nOtwarcie 4 grudnia o godz. 18.00. Obrazy zostaną z nami do końca grudnia.":  {0, 0, at(12, 32, 0)},
-		"Stypendia\nPodania przyjmujemy do 15 grudzień 2026 r.":                               {0, 0, at(12, 16, 0)},
-		"Prace na sieci\nW nocy z 3 na 4 grudnia, od godz. 22.00 do 6.00, spadnie ciśnienie.": {at(12, 3, 22), at(12, 4, 6), at(12, 4, 6)},
-		"Nowy termin\nSesja zaplanowana na 18 grudnia odbędzie się 4 grudnia o godz. 18.00.":  {at(12, 4, 18), 0, at(12, 5, 0)},
-	} {
-		w := pastingHeaded(t, signage.Notice, "title", text)
-		w.Press("publish", "end_date0")
-		e := w.State.Signage.Items[0].Live
-		equal(t, text, [3]queue.Moment{e.Content.At, e.Content.Until, e.Schedule.Until}, want)
-	}
-}
-
-func TestAnAnswerAboutTheEndDatesOnlyANoticeThatIsAboutThatDay(t *testing.T) {
-	for text, want := range map[string]queue.Moment{
-		"Zwycięstwo!\nW sobotę 21 listopada wygraliśmy 3:1.\nNastępny mecz 5 grudnia o 17:00 w hali.": 0,
-		"Zwycięstwo!\nSiatkarki pokonały Spartę 3:1. Następny mecz 5 grudnia o 17:00.":                0,
-		"Nowy plac zabaw\nPlac otwarto 20 listopada. Drzewa posadzimy 5 grudnia.":                     0,
-		"Dziękujemy\nW szkole odbył się kiermasz. Dary przekażemy 5 grudnia.":                         0,
-		"Nowe książki\nMamy sto nowych tytułów. Więcej opowiemy 5 grudnia.":                           0,
-		"Konkurs\nPrace przyjmujemy do 30 listopada. Nagrody wręczymy 5 grudnia.":                     0,
-		"Dożynki za nami!\nDziękujemy za wspólną zabawę. Zdjęcia pokażemy 5 grudnia.":                 0,
-
-		"Rok za nami!\nDziękujemy! Zapraszamy na bal 5 grudnia o 17:00.":             at(12, 5, 17),
-		"Remont za nami!\nOtwarcie sali 5 grudnia o 17:00.":                          at(12, 5, 17),
-		"Koncert\nŚpiewa chór gminny. Zapraszamy 5 grudnia o 17:00.":                 at(12, 5, 17),
-		"Klub książki\nKolejne spotkanie 5 grudnia o 17:00.":                         at(12, 5, 17),
-		"Zebranie 5 grudnia\nZapraszamy 5 grudnia o 17:00. Zapisz się już dziś!":     at(12, 5, 17),
-		"Zebranie\nZgodnie z uchwałą z 12 marca zapraszamy 5 grudnia o godz. 17:00.": at(12, 5, 17),
-	} {
-		t.Run(text, func(t *testing.T) {
-			w := pastingHeaded(t, signage.Notice, "title", text)
-			w.Press("publish", "end_date0")
-			e := w.State.Signage.Items[0].Live
-			equal(t, "event and end", []queue.Moment{e.Content.At, e.Schedule.Until}, []queue.Moment{want, at(12, 6, 0)})
-		})
-	}
-}
-
 func TestInDoubtTheFormOffersNoEarlierEnd(t *testing.T) {
 	for _, c := range []struct {
 		text string
@@ -116,7 +76,7 @@ func TestAnOrdinaryPasteHasNoNoteAndOneQuestion(t *testing.T) {
 	w := pastingHeaded(t, signage.Notice, "title", "Zebranie wiejskie\nZapraszamy 5 grudnia o godz. 17:00 do świetlicy.")
 	equal(t, "a note, and the way back", []bool{hasBlock(w, "pasted"), w.HasControl("as_pasted")}, []bool{false, true})
 	w.Press("publish", "end_date0")
-	equal(t, "the event", w.Item("Zebranie wiejskie").Live.Content.At, at(12, 5, 17))
+	equal(t, "the end", w.Item("Zebranie wiejskie").Live.Schedule.Until, at(12, 6, 0))
 }
 
 // TestTheFirstAnswersNeverEndAnItemBeforeItsWords pastes random notices, takes a look if one is offered, and presses

@@ -56,17 +56,6 @@ func TestASecondRangeOfHoursIsNotCutOff(t *testing.T) {
 	}
 }
 
-func TestANamedEndIsAlsoTheEventsDate(t *testing.T) {
-	w := asking(t, contenttest.Editor)
-	publish(w, "Koncert", "text", "Zapraszamy 5 grudnia o godz. 18.00.")
-	w.Press("end_date0")
-	equal(t, "the event", w.Item("Koncert").Live.Content.At, at(12, 5, 18))
-	publish(w, "Nabór", "text", "Wnioski do 10 grudnia.")
-	w.Press("end_date0")
-	e := w.Item("Nabór").Live
-	equal(t, "no event, and the end", []any{e.Content.At == 0, e.Schedule.Until}, []any{true, at(12, 11, 0)})
-}
-
 func TestALookTakesOnlyASolePeriod(t *testing.T) {
 	for text, want := range map[string]string{"Prace 25 listopada.": "25.11.2026", "Prace 25 listopada. Płukanie sieci 30 listopada.": ""} {
 		w := pasting(t, signage.Notice, "title", "Brak wody w Łazach. "+text)
@@ -85,6 +74,7 @@ func TestAWarningIsAskedAboutALaterStart(t *testing.T) {
 		w := asking(t, contenttest.Editor)
 		begin(w, signage.Warnings)
 		w.Type("title", "Mróz", "text", text)
+		w.Pick("level", "Pierwszy")
 		w.Press("publish")
 		equal(t, text, w.HasControl(want), true)
 		if want == "start_yes" {

@@ -88,14 +88,15 @@ func TestNoTaskTakesMoreTouches(t *testing.T) {
 			h.press("shows_children")
 			h.write("consent", "Teczka", "consent_until", "30.06")
 		}},
-		{"an outage", 8, signage.Outage, func(h *hand) {
+		{"an outage", 9, signage.Outage, func(h *hand) {
 			h.begin(signage.Outage)
 			h.tell(page.Chose{ID: "topic"})
-			h.write("at", "jutro 8-14", "streets", "Polna")
+			h.write("title", "Brak wody", "at", "jutro 8-14", "streets", "Polna")
 		}},
-		{"a warning", 10, signage.Warnings, func(h *hand) {
+		{"a warning", 11, signage.Warnings, func(h *hand) {
 			h.begin(signage.Warnings)
 			h.write("title", "Silny wiatr", "text", "Zamknij okna.", "ends", "jutro 6:00")
+			h.Pick("level", "Drugi")
 		}},
 		{"a programme", 6, signage.Events, func(h *hand) {
 			h.begin(signage.Events)

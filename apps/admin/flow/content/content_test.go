@@ -113,6 +113,7 @@ func byHand() map[signage.Kind]func(*window) {
 		signage.News:      row("news", "title:row", "Nowa pracownia"),
 		signage.Countdown: func(w *window) { w.Type("at", "31.12 23:59") },
 		signage.Weather:   func(w *window) { w.Type("celsius", "-3,5") },
+		signage.Warnings:  func(w *window) { w.Pick("level", "Drugi") },
 		signage.Air:       func(w *window) { w.Pick("air", "Dobra") },
 	}
 }

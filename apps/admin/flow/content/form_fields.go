@@ -41,9 +41,6 @@ type setter func(text string) (problem phrase.Text)
 func (pb *formFields) field(id, value string, set setter) *page.Block {
 	name := fieldName(id)
 	b := page.Block{Kind: page.Field, ID: id, Text: phrase.T("editor.field." + name), Value: value, Form: true}
-	if key := "editor.blank." + name; i18n.Has(key) {
-		b.Empty = phrase.T(key)
-	}
 	if typed, found := pb.editor.buffer.Typed[id]; found {
 		b.Value = typed.Text
 		b.Error = typed.Error

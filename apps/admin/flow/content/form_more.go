@@ -33,6 +33,7 @@ func (pb *editorPages) moreForm() {
 		}
 	}
 	b := pb.fields.number("seconds", seconds, 0, signage.MaxSeconds, setSeconds)
+	b.Empty = phrase.T("editor.blank.seconds")
 	b.HalfWidth = false
 	if all, shown := pb.preview.slides(pb.editor.buffer.item()); len(all) > 0 && all[shown].Length > 0 {
 		b.Hint = phrase.T("editor.seconds_hint", "Seconds", strconv.Itoa(int(all[shown].Length.Seconds())))

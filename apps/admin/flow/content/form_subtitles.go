@@ -36,6 +36,7 @@ func (pb *editorPages) subtitlesForm() {
 		return problem
 	})
 	b.Multiline = true
+	b.Empty = phrase.T("editor.blank.subtitles")
 	b.Hint = phrase.T("subtitles.hint")
 	pb.Actions("subtitles_file", pb.Button("choose_subtitles", phrase.T("subtitles.choose"), func() {
 		pb.out.request(page.ChooseFile{ID: dialogID, Title: phrase.T("subtitles.choose"), Endings: []string{".srt", ".vtt", ".txt"}})

@@ -39,6 +39,16 @@ func TestAnEmptyTitleIsAskedForByItsLabel(t *testing.T) {
 	notice.WantText("Wpisz tytuł.")
 }
 
+func TestAnOutagesTopicIsNotItsTitle(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	begin(w, signage.Outage)
+	w.Send(page.Chose{ID: "topic", Option: 1})
+	w.Type("at", "jutro 8-14")
+	w.Press("publish")
+	w.WantText("Wpisz tytuł.")
+	equal(t, "title and focus", []string{fieldValue(w, "title"), w.Model.Page().Focus}, []string{"", "title"})
+}
+
 func TestAnOutageIsPublishedUntilItsEnd(t *testing.T) {
 	for typed, want := range map[string][2]queue.Moment{
 		"4-15 grudnia": {at(12, 4, 0), at(12, 16, 0)}, "jutro 8-14": {at(11, 24, 8), at(11, 24, 14)}, "jutro 22-6": {at(11, 24, 22), at(11, 25, 6)},
@@ -47,7 +57,7 @@ func TestAnOutageIsPublishedUntilItsEnd(t *testing.T) {
 		w := as(t, contenttest.Editor)
 		begin(w, signage.Outage)
 		w.Send(page.Chose{ID: "topic", Option: 1}, page.Chose{ID: "topic", Option: 0})
-		w.Type("streets", "Polna\nSzkolna", "at", "jutro")
+		w.Type("title", "Brak wody", "streets", "Polna\nSzkolna", "at", "jutro")
 		for range 2 { // as typed, and as the form writes it
 			w.Type("at", typed)
 			w.Press("publish")

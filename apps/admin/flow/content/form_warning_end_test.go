@@ -17,7 +17,7 @@ func TestAWarningEndsAfterItBegins(t *testing.T) {
 		w := as(t, contenttest.Editor)
 		begin(w, signage.Warnings)
 		w.Type("title", "Wiatr", "begins", c.begins, "ends", c.ends)
-		w.Press("publish")
+		w.Press("publish", "level0_no")
 		got := w.Item("Wiatr").Live.Content.Data.Warnings[0]
 		equal(t, c.begins+" to "+c.ends, got.Until, got.From.Add(c.hours*time.Hour))
 	}
@@ -32,7 +32,7 @@ func TestTypedWarningsEndWithTheLast(t *testing.T) {
 	w.Press("done")
 	w.Type("title", "Burze")
 	w.WantText("24 listopada, 6:00.")
-	w.Press("publish")
+	w.Press("publish", "level0_no", "level1_no")
 	for _, isLive := range []bool{true, false} {
 		w.Advance(12 * time.Hour)
 		w.SignIn(contenttest.Editor)

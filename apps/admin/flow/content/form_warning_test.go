@@ -53,7 +53,7 @@ func TestASecondWarningComesAndGoes(t *testing.T) {
 	w.Press("remove_row")
 	equal(t, "the one form", shownIn(w, "title", "text", "title:item", "text:item"), []string{"Grad", "", "Burze", "Śledź komunikaty."})
 	w.Type("title", "Duży grad")
-	w.Press("publish")
+	w.Press("publish", "level0_no")
 	equal(t, "the warning of an item with its own name", w.Item("Burze").Live.Content.Data.Warnings[0].Title.PL, "Duży grad")
 }
 
@@ -66,4 +66,19 @@ func TestAnErasedWarningDoesNotStandInForASource(t *testing.T) {
 	w.Press("source_save")
 	equal(t, "the title's field", shownIn(w, "title"), []string{"Ostrzeżenia"})
 	equal(t, "a list of warnings", w.HasControl("warnings"), false)
+}
+
+func TestAWarningThatNamesNoLevelIsAskedForOne(t *testing.T) {
+	for answer, want := range map[string]signage.Level{"level0_1": signage.Yellow, "level0_3": signage.Red, "level0_no": signage.Advice} {
+		w := pastingHeaded(t, signage.Notice, "text", "Silny wiatr\nIMGW ostrzega: porywy do 110 km/h.")
+		w.Press("pasted_look", "publish")
+		w.WantText("Jaki stopień ma ostrzeżenie „Silny wiatr”?")
+		w.Press(answer, "end_day")
+		equal(t, answer, w.Item("Silny wiatr").Live.Content.Data.Warnings[0].Level, want)
+
+		w.Edit("Silny wiatr")
+		w.Type("text", "Zamknij okna.")
+		w.Press("publish")
+		equal(t, "a correction is not asked again", w.Item("Silny wiatr").Live.Content.Data.Warnings[0].Text.PL, "Zamknij okna.")
+	}
 }

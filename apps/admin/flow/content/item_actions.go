@@ -97,17 +97,9 @@ func (ov *officeView) canRepublish(item signage.Item) bool {
 	return !hidesOthersForEver && ov.doubledBy(item, item.Draft) == nil
 }
 
-// editButton adds "Edit". Once the user has picked a row, this button takes over the key of "New
-// item" until Esc is pressed.
+// editButton adds "Edit". It needs no key, since Enter on the selected row presses it.
 func (pb *itemPages) editButton(item signage.Item) {
-	pb.FooterButton(pb.button("edit", func() { pb.editor.edit(item) }), keyIf(pb.list.isPicked, newKey))
-}
-
-func keyIf(condition bool, key string) string {
-	if condition {
-		return key
-	}
-	return ""
+	pb.FooterButton(pb.button("edit", func() { pb.editor.edit(item) }), "")
 }
 
 // returnPage asks for the note with which an approver returns an item to its author.

@@ -68,9 +68,6 @@ func (pb *listPages) listPage() {
 	} else if len(pb.office.writableUnits()) > 0 {
 		table.Empty = pb.office.sentences(table.Empty, phrase.T("editor.empty_hint"))
 	}
-	if pb.list.isPicked {
-		pb.OnEscape(func() { pb.list.isPicked = false })
-	}
 	pb.listButtons()
 }
 
@@ -166,6 +163,6 @@ func (pb *listPages) listButtons() {
 	pb.HeaderButton(pb.files.orStop(pb.button("from_file", func() { pb.importer.browse(anyFile) })), "")
 	write := pb.button("new", func() { pb.editor.beginItem(signage.Notice) })
 	write.Primary = len(pb.Page.Right) == 0 // no item's details are shown
-	pb.HeaderButton(write, keyIf(!pb.list.isPicked, newKey))
+	pb.HeaderButton(write, newKey)
 	pb.Page.Keys = append(pb.Page.Keys, pb.files.pasteButton())
 }

@@ -47,13 +47,11 @@ func TestTheBadgeCountsWhatOneMayApprove(t *testing.T) {
 	equal(t, "the same key again", key(w, "F7"), "")
 }
 
-func TestF2EditsOnlyWhatWasPicked(t *testing.T) {
+func TestF2AlwaysBeginsANewItem(t *testing.T) {
 	w := submitted(t, "Joga")
 	equal(t, "at first", key(w, "F2"), "new")
 	w.Pick("items", "Joga")
-	equal(t, "after a pick", key(w, "F2"), "edit")
-	w.Press(key(w, page.BackKey))
-	equal(t, "after Esc", key(w, "F2"), "new")
+	equal(t, "after a pick", key(w, "F2"), "new")
 }
 
 func TestTheSearchLeavesWorkInTheList(t *testing.T) {

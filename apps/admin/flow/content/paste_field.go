@@ -35,7 +35,7 @@ func (im *importer) awaitsPostIn(id, value string) bool {
 		return false
 	}
 	c := &im.editor.buffer.Edition.Content
-	isDefaultTitle := id == "title" && (value == kindTitle(c) || value == outageTitle(c, c.Topic))
+	isDefaultTitle := id == "title" && value == kindTitle(c)
 	return (value == "" || isDefaultTitle) && im.awaitsPost()
 }
 

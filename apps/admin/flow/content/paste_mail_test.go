@@ -68,7 +68,8 @@ func TestOneButtonTidiesAPost(t *testing.T) {
 		"Zapisy 👉 https://biblioteka.example/zapisy #biblioteka #czytamy"
 	w := pasting(t, signage.Notice, "text", post)
 	w.Press("pasted_frame", "first_line", "publish", "end_date0")
-	equal(t, "text", w.Item("Spotkanie autorskie z Martą Zielińską").Live.Content.Text.PL, "Czytelnia, ul. Szkolna 4. Zapisy biblioteka.example")
+	equal(t, "text", w.Item("Spotkanie autorskie z Martą Zielińską").Live.Content.Text.PL,
+		"Już 15 października 2027 o 17:30\nCzytelnia, ul. Szkolna 4. Zapisy biblioteka.example")
 
 	w = pasting(t, signage.Notice, "text", post)
 	w.Press("pasted_frame", "first_line", "as_pasted")

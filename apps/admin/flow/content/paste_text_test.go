@@ -115,9 +115,9 @@ func TestAPastedDateEndsNothingUntilItIsTaken(t *testing.T) {
 }
 
 func TestATakenDateIsNotSaidTwice(t *testing.T) {
-	w := pastingHeaded(t, signage.Notice, "title", "Zebranie wiejskie\n26\u00a0listopada, godz. 18.00")
-	w.Press("publish", "end_date0")
-	c := w.Item("Zebranie wiejskie").Live.Content
+	w := pastingHeaded(t, signage.Notice, "title", "Brak wody\n26\u00a0listopada, godz. 18.00")
+	w.Press("pasted_look", "publish", "end_week")
+	c := w.Item("Brak wody").Live.Content
 	equal(t, "date and text", []any{c.At, c.Text.PL}, []any{onNovember(26, 18), ""})
 }
 

@@ -78,7 +78,9 @@ func (ed *editor) setShowsChildren(on bool) {
 
 func (pb *formFields) consentForm() {
 	c := &pb.editor.buffer.Edition.Consent
-	pb.text("consent", &c.Record, signage.MaxCell).HalfWidth = true
+	record := pb.text("consent", &c.Record, signage.MaxCell)
+	record.Empty = phrase.T("editor.blank.consent")
+	record.HalfWidth = true
 	pb.date("consent_until", c.Until, dayEnd, builder.Setter(&c.Until))
 	pb.SmallPrint(phrase.T("editor.consent_hint"))
 }

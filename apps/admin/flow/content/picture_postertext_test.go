@@ -1,9 +1,12 @@
 package content_test
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/internal/text/noticetext"
 	"okienko/office/signage"
 )
 
@@ -55,5 +58,20 @@ func TestOnlyAnUprightPosterWithoutWordsIsAsked(t *testing.T) {
 		write(w)
 		w.Press("publish")
 		equal(t, name, w.ShownTitle("foyer"), "Plakat")
+	}
+}
+
+func TestResidentsNeverGetAPostersFileName(t *testing.T) {
+	for _, file := range []string{"skan_0012.jpg", "skan_0012.upright.jpg", "skan_0012.1.pdf", "skan_0012.pdf"} {
+		w := withWeb(t, contenttest.Editor)
+		drop(w, file)
+		w.Type("until", "5.12", "text", posterWords)
+		w.Press("publish")
+		equal(t, file+": screens hide the title", w.Item("skan_0012").Live.Content.Untitled, true)
+
+		now := w.Now.Time().In(contenttest.Zone)
+		notices, _ := noticetext.Today(&w.State.Signage, &w.State.Queue, now)
+		sent := fmt.Sprint(notices)
+		equal(t, file+": the web and the kiosk get words and name", []bool{strings.Contains(sent, posterWords), strings.Contains(sent, "skan")}, []bool{true, false})
 	}
 }

@@ -113,7 +113,7 @@ func (pb *playlistPages) chosenItem(movable bool) {
 	}
 	pb.takeDown(item)
 	if pb.office.may(plan.WriteContent, item.Unit) {
-		pb.FooterButton(pb.button("edit", func() { pb.edit(item) }), newKey)
+		pb.FooterButton(pb.button("edit", func() { pb.edit(item) }), "")
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"okienko/apps/admin/flow/content/contenttest"
 	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -313,5 +314,13 @@ func TestANewFileDoesNotSilentlyEndWithTheOldOne(t *testing.T) {
 			}
 			equal(t, "the end has moved", w.Item("Nowe zajęcia").Live.Schedule.Until != before, c.moves)
 		})
+	}
+}
+
+func TestWhatTheEmptyEndSaysCanBeTyped(t *testing.T) {
+	for _, lang := range []string{"pl", "en", "uk"} {
+		w := asking(t, contenttest.Editor)
+		publish(w, "Kasa", "until", i18n.Localize(lang, phrase.T("editor.blank.until")))
+		equal(t, lang, w.Item("Kasa").Live.ForEver, true)
 	}
 }

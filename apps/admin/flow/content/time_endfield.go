@@ -1,6 +1,7 @@
 package content
 
 import (
+	"slices"
 	"strings"
 
 	"okienko/internal/text/calendartext"
@@ -27,7 +28,7 @@ func (w EditBuffer) showingTab() editorTab {
 // showFields asks from when until when the edited item is shown.
 func (pb *formFields) showFields() {
 	from := &pb.editor.buffer.Edition.Schedule.From
-	pb.date("from", *from, dayStart, builder.Setter(from))
+	pb.date("from", *from, dayStart, builder.Setter(from)).Empty = phrase.T("editor.blank.from")
 	pb.untilField()
 }
 
@@ -44,6 +45,7 @@ func (pb *formFields) untilField() *page.Block {
 
 	// The empty field asks for a day, or shows the day on which the item ends by its own dates, as
 	// a programme does after its last event.
+	b.Empty = phrase.T("editor.blank.until")
 	if w.awaitsEnd() {
 		b.Empty = phrase.T("editor.last_day")
 	} else if end := editionEnd(w.item(), &w.Edition); end != 0 && until == 0 {
@@ -100,9 +102,12 @@ func (ov *officeView) endAfter(text string, shownFrom queue.Moment) (end queue.M
 	return ov.momentOn(d.After(ov.dateOf(from)).AddDays(1), 0), ok
 }
 
-// saysNoEnd reports whether a text is "until further notice", or what the empty field says of an
-// item without an end.
+// noEndWords are the ways to type that an item has no end, besides "until further notice". The empty
+// field shows one of them.
+var noEndWords = []string{"bezterminowo", "no end date", "безстроково"}
+
+// saysNoEnd reports whether a typed text means that the item has no end.
 func (ov *officeView) saysNoEnd(text string) bool {
 	period, isPeriod := calendartext.ParsePeriod(text, ov.dateOf(ov.now))
-	return isPeriod && period.FurtherNotice || strings.EqualFold(text, ov.localize(phrase.T("editor.blank.until")))
+	return isPeriod && period.FurtherNotice || slices.Contains(noEndWords, strings.ToLower(text))
 }

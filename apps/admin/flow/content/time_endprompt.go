@@ -9,6 +9,7 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
+	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
@@ -16,8 +17,8 @@ import (
 // shown. It offers the dates that the text names, and a day, a week or a month.
 //
 // An answer's button sets the end and goes on to publish the item, or to submit it if the user may
-// not publish. The user may instead type a date and press the main button. An item that hides all
-// others (HidesOthers) is not offered "no end".
+// not publish. It changes nothing on the slide, which the user has seen. The user may instead type a
+// date and press the main button. An item that hides all others (HidesOthers) is not offered "no end".
 
 // askForEnd opens that page. If it is open already, it says that the answer is missing.
 func (sv *saver) askForEnd() {
@@ -139,34 +140,24 @@ func (pb *editorPages) namedEndAnswers(dates []pastetext.Date) (all []screen.Ite
 			continue
 		}
 
-		id := "end_date" + strconv.Itoa(len(all))
-		if ed.isDateOfEvent(d) {
-			label := phrase.T("wordcheck.end.event", "When", pb.office.typedPeriod(ed.eventOf(d)))
-			all = append(all, pb.answerButton(id, label, func() { ed.endWithEvent(d) }))
-		} else {
-			label := phrase.T("wordcheck.end.last_day", "Day", pb.office.momentInSentence(d.End, dayEnd))
-			all = append(all, pb.answerButton(id, label, func() { ed.buffer.chooseEnd(d.End) }))
-		}
+		end := ed.endOfDate(d)
+		label := phrase.T("wordcheck.end.last_day", "Day", pb.office.momentInSentence(end, dayEnd))
+		all = append(all, pb.answerButton("end_date"+strconv.Itoa(len(all)), label, func() { ed.buffer.chooseEnd(end) }))
 	}
 	return all
 }
 
-// isDateOfEvent reports whether a date of the text should become the date that the slide shows,
-// rather than only the last day of showing. It should not if the text names it in passing, if the
-// form has no field for it, or if the item has a date or an end already. The period of a warning is
-// never named in passing.
-func (it editedItem) isDateOfEvent(d pastetext.Date) bool {
-	w := it.buffer
-	if d.Period == "" || !it.takesDate() || w.hasDate() || !w.awaitsEnd() {
-		return false
+// endOfDate returns when a date of the text is over: at its closing hour, as in "5 December, 8-14",
+// or else at the end of its last day. The hour does not count if it has passed, or if the item has
+// an event of its own, which may go on later that day.
+func (it editedItem) endOfDate(d pastetext.Date) queue.Moment {
+	if d.Period == "" || it.buffer.hasDate() {
+		return d.End
 	}
-	return w.openWarning() != nil || !pastetext.IsIncidental(d, it.titleAndText(), it.office.local(it.office.now))
-}
 
-// endWithEvent makes a date the event's. If that implies no end, the item ends on its last day.
-func (it editedItem) endWithEvent(d pastetext.Date) {
-	it.setDate(d)
-	if it.office.derived(*it.buffer).awaitsEnd() {
-		it.buffer.chooseEnd(d.End)
+	event := it.eventOf(d)
+	if closes := it.office.eventEnd(&event); closes > beginning(&it.buffer.Edition, it.office.now) {
+		return closes
 	}
+	return d.End
 }

@@ -36,11 +36,6 @@ func (w *EditBuffer) hasDate() bool {
 	return hasEvent(&w.Edition.Content) || w.Typed["at"].Text != ""
 }
 
-// takesDate reports whether the edited item's form has a field for a period.
-func (it editedItem) takesDate() bool {
-	return hasCommonForm(it.buffer.Edition.Content.Kind) || it.buffer.openWarning() != nil
-}
-
 // eventOf returns the edited item's content with d's period as its event.
 func (it editedItem) eventOf(d pastetext.Date) signage.Content {
 	event, _ := periodtext.Parse(it.buffer.Edition.Content, d.Period, it.office.local(it.office.now))

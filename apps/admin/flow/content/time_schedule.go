@@ -30,12 +30,14 @@ func (pb *editorPages) whenForm() {
 		pb.fields.showFields()
 	}
 
-	pb.fields.parsedField("parts", screenform.FormatHours(when.Parts), func(text string) phrase.Text {
+	hours := pb.fields.parsedField("parts", screenform.FormatHours(when.Parts), func(text string) phrase.Text {
 		return setScheduleList(when, "editor.fault.parts", func(next *signage.Schedule) (ok bool) {
 			next.Parts, ok = screenform.ParseHours(text)
 			return ok
 		})
-	}).HalfWidth = true
+	})
+	hours.Empty = phrase.T("editor.blank.parts")
+	hours.HalfWidth = true
 
 	pb.dayChoice(when)
 	pb.dropDown("repeat", pb.repeatOptions(when)).HalfWidth = true
