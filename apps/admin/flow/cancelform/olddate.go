@@ -26,65 +26,86 @@ const maxNamedDates = 3
 // The list is derived from the item's stored editions, so it survives a restart of the window, and
 // whoever approves the change sees it too.
 func (o Env) SuggestOldDateItems(b *builder.Builder, i signage.Item, open func(signage.Item)) {
-	old, added := o.lastMove(i)
-
-	// Leave out the item itself, anything that has the new date already, and undated content that
-	// is newer than the move or does not name the event.
-	others := slices.DeleteFunc(o.onSameDays(old), func(a signage.Announcement) bool {
-		hasFollowed := slices.ContainsFunc(added, func(moved signage.Announcement) bool { return startTime(moved) == startTime(a) })
-		if a.Item.ID == i.ID || hasFollowed {
-			return true
-		}
-		if !isUndated(a) {
-			return false
-		}
-		isNewerThanMove := a.Item.Switched > i.Changed // Switched is when its published editions or their cancellations last changed
-		return isNewerThanMove || !o.namesAny(a.Item, old)
-	})
+	m := o.lastMove(i)
+	others := slices.DeleteFunc(o.onSameDays(m.from), func(a signage.Announcement) bool { return !o.lagsBehind(a, m) })
 	if len(others) == 0 {
 		return
 	}
 
-	names := builder.Map(old, o.DatedTitle)
+	names := builder.Map(m.from, o.DatedTitle)
 	if len(names) > maxNamedDates {
 		names = append(names[:maxNamedDates], "…")
 	}
 	b.Warning(phrase.T("calloff.old_day", "Names", strings.Join(names, "; ")))
 
-	rows := builder.Map(others, func(a signage.Announcement) page.Row {
-		row := o.listRow(a)
-		if a.IsCancelled() {
-			row.Detail = phrase.Literal(periodtext.Join(" · ", row.Detail.Literal, i18n.Localize(o.Lang, phrase.T("calloff.status"))))
-		}
-		row.End = phrase.T("editor.do.edit")
-		return row
-	})
-	b.Rows(page.Block{Kind: page.List, ID: "old_day", Rows: rows}, func(n int) { open(others[n].Item) })
+	list := page.Block{Kind: page.List, ID: "old_day", Rows: builder.Map(others, o.oldDateRow)}
+	b.Rows(list, func(n int) { open(others[n].Item) })
 }
 
-// lastMove returns the coming dates that an item's last published or submitted change has removed,
-// and the dates that it has added. Both are nil unless it has done both. An announcement that keeps
-// its time and only has new words does not count as removed.
-func (o Env) lastMove(i signage.Item) (old, added []signage.Announcement) {
-	isSent := i.Phase == signage.Published || i.Phase == signage.Submitted
-	if i.Live == nil || i.Before == nil || !isSent {
-		return nil, nil
+// oldDateRow returns the row that leads to editing an announcement.
+func (o Env) oldDateRow(a signage.Announcement) page.Row {
+	row := o.listRow(a)
+	if a.IsCancelled() {
+		row.Detail = phrase.Literal(periodtext.Join(" · ", row.Detail.Literal, i18n.Localize(o.Lang, phrase.T("calloff.status"))))
+	}
+	row.End = phrase.T("editor.do.edit")
+	return row
+}
+
+// move is a change to an item that has replaced some coming dates by others. The zero value means
+// that nothing has moved.
+type move struct {
+	item     signage.Item
+	from, to []signage.Announcement
+}
+
+// lagsBehind reports whether a may still announce an old date of a move. a is on one of the old days,
+// or has no date.
+func (o Env) lagsBehind(a signage.Announcement, m move) bool {
+	if a.Item.ID == m.item.ID || beginsWithAny(a, m.to) {
+		return false
+	}
+	if !isUndated(a) {
+		return true
 	}
 
-	after := o.datesIn(i, i.Edition())
-	// The old dates are in the live edition while the change awaits approval, and afterwards in the one before it.
-	for _, e := range []*signage.Edition{i.Live, i.Before.Live} {
-		before := o.datesIn(i, e)
-		added = except(after, before)
-		old = slices.DeleteFunc(except(before, after), func(a signage.Announcement) bool {
-			isReworded := slices.ContainsFunc(added, func(other signage.Announcement) bool { return startTime(other) == startTime(a) })
-			return isReworded || periodtext.EndOfDay(startTime(a), o.Zone) <= o.Now
-		})
-		if len(old) > 0 && len(added) > 0 {
-			return old, added
-		}
+	// Switched is when an item's published editions or their cancellations last changed.
+	isOlderThanMove := a.Item.Switched <= m.item.Changed
+	return isOlderThanMove && o.namesAny(a.Item, m.from)
+}
+
+// lastMove returns what an item's last published or submitted change has moved.
+func (o Env) lastMove(i signage.Item) move {
+	isSent := i.Phase == signage.Published || i.Phase == signage.Submitted
+	if i.Live == nil || i.Before == nil || !isSent {
+		return move{}
 	}
-	return nil, nil
+
+	// The old dates are in the live edition while the change awaits approval, and afterwards in the one before it.
+	if m := o.moveSince(i, i.Live); m.from != nil {
+		return m
+	}
+	return o.moveSince(i, i.Before.Live)
+}
+
+// moveSince compares an earlier edition of an item with its newest. A date that has passed, or that
+// keeps its time and only has new words, has not moved.
+func (o Env) moveSince(i signage.Item, earlier *signage.Edition) move {
+	before, after := o.datesIn(i, earlier), o.datesIn(i, i.Edition())
+	added := except(after, before)
+	removed := slices.DeleteFunc(except(before, after), func(a signage.Announcement) bool {
+		return beginsWithAny(a, added) || periodtext.EndOfDay(startTime(a), o.Zone) <= o.Now
+	})
+
+	if len(removed) == 0 || len(added) == 0 {
+		return move{}
+	}
+	return move{item: i, from: removed, to: added}
+}
+
+// beginsWithAny reports whether a begins at the same moment as one of the others.
+func beginsWithAny(a signage.Announcement, others []signage.Announcement) bool {
+	return slices.ContainsFunc(others, func(other signage.Announcement) bool { return startTime(other) == startTime(a) })
 }
 
 // datesIn returns the dated announcements in the edition e of an item. e may be nil.

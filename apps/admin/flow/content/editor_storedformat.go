@@ -2,30 +2,53 @@ package content
 
 import (
 	"encoding/json"
+
+	"okienko/office/signage"
 )
 
-// Unsaved drafts are stored on this computer as JSON, and must open in every later release. Most
-// fields of an [EditBuffer] are stored as they are. This file handles the two choices that are
-// stored in another form: the end of the item, and whether it goes to the web.
+// Unsaved drafts are stored on this computer as JSON, and must open in every later release. The
+// exported fields of an [EditBuffer] are stored under the keys of their tags. This file adds the one
+// private field that is stored: the user's choice of the item's end, which is an [endChoice].
 
-// storedBuffer is an EditBuffer as it is stored.
+// storedBuffer is an EditBuffer as it is stored. The keys of both parts are in one JSON object.
 type storedBuffer struct {
-	bufferFields
-
-	EndFollows bool `json:"EndFollows"` // the end is implied
-	Endless    bool `json:"Endless"`    // the lack of an end was chosen in this draft, or is implied
+	exportedFields
+	storedEnd
 }
 
-// bufferFields has the fields of EditBuffer without its methods, so encoding it does not recurse.
-type bufferFields EditBuffer
+// exportedFields has the fields of EditBuffer without its methods, so encoding it does not call
+// MarshalJSON again.
+type exportedFields EditBuffer
+
+// storedEnd is an endChoice as it is stored:
+//
+//	endImplied   EndFollows, and also Endless if the implied end is "until further notice"
+//	endNever     Endless
+//	the others   neither, since the edition's own Schedule.Until and ForEver tell them apart
+type storedEnd struct {
+	EndFollows bool `json:"EndFollows"`
+	Endless    bool `json:"Endless"`
+}
+
+// encodeEnd returns the stored form of the choice for an edition.
+func encodeEnd(choice endChoice, e *signage.Edition) storedEnd {
+	return storedEnd{EndFollows: choice == endImplied, Endless: e.ForEver && choice != endNeverAsSaved}
+}
+
+// decodeEnd is the reverse of encodeEnd.
+func decodeEnd(s storedEnd, e *signage.Edition) endChoice {
+	if s.EndFollows {
+		return endImplied
+	}
+	if s.Endless {
+		return endNever
+	}
+	return savedEnd(e)
+}
 
 // MarshalJSON implements [json.Marshaler].
 func (w EditBuffer) MarshalJSON() ([]byte, error) {
-	return json.Marshal(storedBuffer{
-		bufferFields: bufferFields(w),
-		EndFollows:   w.end == endImplied,
-		Endless:      w.Edition.ForEver && w.end != endNeverAsSaved,
-	})
+	return json.Marshal(storedBuffer{exportedFields(w), encodeEnd(w.end, &w.Edition)})
 }
 
 // UnmarshalJSON implements [json.Unmarshaler].
@@ -35,22 +58,13 @@ func (w *EditBuffer) UnmarshalJSON(data []byte) error {
 		return err
 	}
 
-	*w = EditBuffer(stored.bufferFields)
-	w.end = stored.endChoice()
+	*w = EditBuffer(stored.exportedFields)
+	w.end = decodeEnd(stored.storedEnd, &w.Edition)
 
-	// Earlier releases stored only one value of each of these pairs.
+	// An earlier release's draft may have Endless without ForEver.
 	w.Edition.ForEver = w.Edition.ForEver || stored.Endless
+
+	// It may also have the web in its audience without IsWebTicked.
 	w.IsWebTicked = w.IsWebTicked || w.goesToWeb()
 	return nil
-}
-
-// endChoice returns what the user had said about the end when the draft was stored.
-func (s storedBuffer) endChoice() endChoice {
-	if s.EndFollows {
-		return endImplied
-	}
-	if s.Endless {
-		return endNever
-	}
-	return savedEnd(&s.Edition)
 }

@@ -66,7 +66,7 @@ func (pb *editorPages) fileFields() {
 func (pb *editorPages) contentForm() {
 	c := &pb.editor.buffer.Edition.Content
 	pb.titleField("title", c.Main())
-	pb.fields.firstLineOffer()
+	pb.fields.firstLineButton()
 
 	switch {
 	case hasCommonForm(c.Kind):

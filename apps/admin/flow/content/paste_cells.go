@@ -74,34 +74,34 @@ func (im *importer) takeCells(book table.Workbook, lines string) {
 	im.takeFile(f)
 }
 
-// otherReading returns a button that turns the table made of pasted cells into a programme, or the
-// reverse. It returns nil if that would lose something that the user has written since the paste.
-func (pb *editorPages) otherReading(p pasteRecord) []screen.Item {
-	ed := pb.editor
+// otherReading offers to turn the table made of pasted cells into a programme, or the reverse. There
+// is no offer if that would lose something that the user has written since the paste.
+func (im *importer) otherReading(p pasteRecord) pasteOffer {
+	ed := im.editor
 	shown := ed.formText()
 	if len(p.cells) == 0 || shown.rows == "" || shown.rows != p.result.rows {
-		return nil
+		return pasteOffer{}
 	}
 
 	if ed.buffer.Edition.Content.Kind == signage.Events {
-		return pb.fields.offer("as_table", phrase.T("cells.as_table"), p, func() {
+		return pasteOffer{id: "as_table", label: phrase.T("cells.as_table"), apply: func() {
 			ed.dropReading(p)
 			ed.setKind(signage.Table)
-			pb.importer.takeCells(p.cells, p.text)
-		})
+			im.takeCells(p.cells, p.text)
+		}}
 	}
 
 	list, found := pastetext.ProgrammeOfCells(p.text, ed.listBox().programme)
 	if !found || shown != p.result {
-		return nil
+		return pasteOffer{}
 	}
 	if heading, rest, _ := pastetext.CutFirstLine(list.Text); heading == ed.shownTitle() {
 		list.Text = rest
 	}
-	return pb.fields.offer("as_events", phrase.T("cells.as_events"), p, func() {
+	return pasteOffer{id: "as_events", label: phrase.T("cells.as_events"), apply: func() {
 		ed.dropReading(p)
 		ed.takeProposal(pastetext.Proposal{Kind: signage.Events, Text: list.Text, Rows: list.Lines})
-	})
+	}}
 }
 
 // dropReading makes the edited item a notice again, without the rows and the text of a paste. A text

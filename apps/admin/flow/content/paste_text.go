@@ -17,7 +17,7 @@ import (
 // A text can be pasted as the whole content of an item that has no text yet, or of a new notice.
 // [pastetext.Propose] decides what the text becomes, such as a programme of events. This file
 // prepares the text for it, and writes the proposal into the item. The title is never filled: the
-// cursor waits there, and paste_offers.go offers the text's first line.
+// cursor waits there, and the form offers the text's first line.
 
 // pasteOutcome says what has become of a paste.
 type pasteOutcome int

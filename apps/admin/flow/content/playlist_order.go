@@ -10,9 +10,12 @@ import (
 	"okienko/office/signage"
 )
 
-// The user can drag the items of a screen's playlist into another order. The page shows the new order
-// at once, and the office gets it afterwards. Only one command is under way at a time, so of several
-// quick moves only the newest order is sent.
+// A screen plays its items in an order that the office stores. The user can drag them into another
+// order. The page shows the new order at once, and the office gets it afterwards. The window sends
+// only one command at a time, so of several quick moves only the newest order is sent.
+//
+// The items that play now are not the same as those of the stored order. That order may name items
+// that play only at other times, and lacks new items, which screens show first.
 
 // pendingOrder is an order that the page shows although the office may not have it yet.
 type pendingOrder struct {
@@ -28,28 +31,28 @@ const (
 	orderSent                      // it waits for the office's answer
 )
 
-// moveTurn moves an item to index to of movableTurns. Items that are not in the present playlist
-// keep their order.
-func (sc *playlistPlayer) moveTurn(id signage.ItemID, to int) {
-	once := sc.round.movableTurns()
-	if sc.round.has(webcode.ID) { // what is dropped on the code comes just before it
-		to = min(to, len(once)-1)
-	}
+// moveTurn moves an item to a place among the items that play now, counted from zero, and selects it.
+func (sc *playlistPlayer) moveTurn(id signage.ItemID, place int) {
+	playing := builder.Map(sc.round.movableTurns(), func(t signage.Turn) signage.ItemID { return t.Item })
 
-	v := sc.currentScreen()
-	on := builder.Map(once, func(t signage.Turn) signage.ItemID { return t.Item })
-	if to < 0 || to >= len(on) || !slices.Contains(on, id) {
+	// The slide with the web's QR code is no item, and stays last. What is dropped on it comes before it.
+	if sc.round.has(webcode.ID) {
+		place = min(place, len(playing)-1)
+	}
+	if place < 0 || place >= len(playing) || !slices.Contains(playing, id) {
 		return
 	}
 
-	// v.Order is the screen's stored order. It may name items that are not playing now, and may
-	// lack new items, which screens show first. So those are put in front, and the item then moves
-	// to the place that the target has in the whole list.
-	unordered := slices.DeleteFunc(on, func(id signage.ItemID) bool { return slices.Contains(v.Order, id) })
-	order := append(unordered, v.Order...)
-	move(order, slices.Index(order, id), slices.Index(order, once[to].Item))
-	sc.list.choose(id, false)
+	order := completeOrder(sc.currentScreen().Order, playing)
+	move(order, slices.Index(order, id), slices.Index(order, playing[place]))
+	sc.list.choose(id, false /* isUnsaved */)
 	sc.reorder(order[:min(len(order), signage.MaxItems)])
+}
+
+// completeOrder returns a stored order, preceded by the playing items that it lacks.
+func completeOrder(stored, playing []signage.ItemID) []signage.ItemID {
+	isStored := func(id signage.ItemID) bool { return slices.Contains(stored, id) }
+	return append(slices.DeleteFunc(slices.Clone(playing), isStored), stored...)
 }
 
 // move takes an element to another place, and shifts those between.
@@ -59,23 +62,34 @@ func move[T any](list []T, from, to int) {
 	}
 }
 
-// reorder shows a new order at once, and leaves it for sendOrder to send.
+// reorder shows a new order at once, and leaves it for sendOrder to send. A nil order puts the newest
+// items first.
 func (sc *playlistPlayer) reorder(order []signage.ItemID) {
-	sc.pending = pendingOrder{stage: orderUnsent, command: signage.OrderRound{Screen: sc.round.key.screen, Items: order}}
-	sc.round.isReordered = true
-	sc.round.playingSince = 0
+	sc.setPending(pendingOrder{stage: orderUnsent, command: signage.OrderRound{Screen: sc.round.key.screen, Items: order}})
+	sc.round.playingSince = 0 // pauses the preview
 }
 
-// sendOrder runs after each message, and takes a pending order to its next stage.
+// setPending replaces the pending order, and has the shown playlist computed anew.
+func (sc *playlistPlayer) setPending(p pendingOrder) {
+	sc.pending = p
+	sc.round.isReordered = true
+}
+
+// sendOrder runs after each of the window's messages, and takes a pending order to its next stage.
 func (sc *playlistPlayer) sendOrder() {
-	if sc.pending.stage == orderUnsent && !sc.route.nav.Busy() {
-		sc.pending.stage = orderSent
-		sc.sender.send(sc.pending.command, signage.Ref{}, phrase.T("editor.line_ordered"))
+	isCommandUnderWay := sc.route.nav.Busy
+	if isCommandUnderWay() {
+		return
 	}
 
-	// Sending makes nav busy. If it is not, the order has been answered or could not be sent.
-	if sc.pending.stage == orderSent && !sc.route.nav.Busy() {
-		sc.pending = pendingOrder{}
-		sc.round.isReordered = true
+	switch sc.pending.stage {
+	case orderUnsent:
+		sc.pending.stage = orderSent
+		sc.sender.send(sc.pending.command, signage.Ref{}, phrase.T("editor.line_ordered"))
+		if !isCommandUnderWay() { // it could not be sent, so no answer will come
+			sc.setPending(pendingOrder{})
+		}
+	case orderSent: // the office has accepted or refused it
+		sc.setPending(pendingOrder{})
 	}
 }

@@ -74,7 +74,7 @@ func (pb *rowPages) warnings() listing {
 		},
 		func(w *signage.Warning) {
 			pb.fields.text("title:row", pb.editor.mainText(&w.Title), signage.MaxTitle)
-			pb.fields.firstLineOffer()
+			pb.fields.firstLineButton()
 			pb.fields.paragraph("text:row", pb.editor.mainText(&w.Text))
 			pb.fields.warningDetails(*w, func(change func(*signage.Warning)) { change(w) })
 		})

@@ -67,40 +67,6 @@ func PropagateWeek(inForce, before, edited *plan.Plan) {
 	dropOutdatedStayingOpen(before, edited)
 }
 
-// FitToWeeks keeps ranges of special hours in step with an edited week. Say July has the hours 7–15, and the office
-// stops working on Fridays. July's coming Fridays are dropped, since special hours would open them. They return if
-// Friday's hours are typed anew.
-// inForce is the saved plan; before and edited are the draft before and after this edit.
-func FitToWeeks(inForce, before, edited *plan.Plan, today calendar.Date) {
-	for _, id := range calendars(edited) {
-		if before.HoursOf(id).Week == edited.HoursOf(id).Week {
-			continue
-		}
-
-		specials := inForce.HoursOf(id).Special
-		for _, special := range specials {
-			r := record{site: id, date: special.Date, hours: special.Hours, reason: special.Reason}
-			isComingWorkingDay := !special.Date.Before(today) && regularHours(inForce, id, special.Date).Valid()
-
-			// Only a coming working day within a range of special hours follows the week. A single
-			// special day was chosen on purpose, and so was a record that keeps a building open on
-			// the office's day off.
-			if !isComingWorkingDay || !special.IsInRange(specials) || r.isStayingOpen(inForce) {
-				continue
-			}
-
-			wasOpen := regularHours(before, id, special.Date).Valid()
-			isOpen := regularHours(edited, id, special.Date).Valid()
-			switch {
-			case wasOpen && !isOpen && slices.Contains(edited.HoursOf(id).Special, special): // this edit closes the weekday
-				drop(edited, r)
-			case isOpen && !wasOpen && edited.HoursOf(id).Hours(special.Date).Why != calendar.BySpecial: // it reopens the weekday
-				put(edited, r)
-			}
-		}
-	}
-}
-
 // retentionDays is how long past dates stay in a plan: long enough to look up what was done a year
 // ago.
 const retentionDays = 400

@@ -1,55 +1,40 @@
 package listtext
 
 import (
-	"slices"
 	"strings"
 
 	"okienko/internal/text/calendartext"
-	"okienko/internal/text/daynames"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/signage"
 )
 
-// eventSigns turns the pin before a place into a separator, and non-breaking spaces into ordinary
-// ones.
-var eventSigns = strings.NewReplacer("📍", ";", "\u00a0", " ", "\u202f", " ")
-
-// dawn is 5:00, in minutes. An earlier hour may belong to the evening of the day before.
-const dawn = 5 * 60
+// A programme is a list of events that an editor types or pastes. Its lines are of four kinds:
+//
+//	17.04 18:00 Koncert        an event with its own date
+//	16 kwietnia                a day alone, above its hours
+//	10:00 Warsztaty            an hour of the day above
+//	18.04; 12:00; Kino         a row below headings such as "Data; Godzina; Wydarzenie"
+//
+// So a line's meaning depends on the lines above it. This file reads the lines in their order.
 
 // maxLineLength is in bytes. A longer line is not worth searching for a date.
 const maxLineLength = maxDateLength + 8*signage.MaxCell
 
-// isNight reports whether an event begins between midnight and dawn.
-func (p Programme) isNight(e signage.Event) bool {
-	return e.From < p.at(calendar.DateOf(e.From.Time(), p.Zone), dawn)
-}
-
-// A timetable reads the lines of a programme in their order, and remembers what earlier lines mean
-// for later ones. It is in one of two states:
-//
-//   - day is zero, and each line needs its own date;
-//   - day is set, and a line that begins with an hour belongs to that day.
-//
-// A date alone on a line sets day, and so does a row of one day below headings. Any other line with
-// its own date clears it.
+// timetable remembers what the lines that have been read mean for the next one.
 type timetable struct {
 	Programme
 	headings headings // the nearest headings above the line, if any
 	columns  columns
+
+	// day is the day of a line that begins with an hour. A day alone sets it, and so does a row of one
+	// day below headings. An event with its own date clears it.
 	day      calendar.Date
-	lastHour calendar.TimeOfDay // the day's previous hour
+	lastHour calendar.TimeOfDay // of the previous line of that day
 }
 
-// eventText returns the text of a line without bullets, and with its separators made regular.
-func eventText(l line) string {
-	return withSpacedDash(withoutBullet(withSemicolons(eventSigns.Replace(l.text))))
-}
-
-// read returns the events of line i, or the problem with that line. A line is one of four things, which
-// are tried in this order: a day alone above its hours ("16 kwietnia"), a row below headings, an hour of
-// the day above ("10:00 Warsztaty"), or an event with its own date ("17.04 18:00 Koncert").
+// read returns the events of line i, or the problem with that line. It tries the four kinds of line
+// in turn.
 func (t *timetable) read(lines []line, i int) ([]signage.Event, phrase.Text) {
 	l := lines[i]
 	if len(l.text) > maxLineLength {
@@ -61,25 +46,33 @@ func (t *timetable) read(lines []line, i int) ([]signage.Event, phrase.Text) {
 	}
 
 	if day, isLoneDay := t.loneDay(text); isLoneDay && t.needsDayAbove(next) {
-		t.day = day
-		t.lastHour = 0
-		if t.Today.AddDays(maxDaysAhead).Before(day) && !hasYear(text) {
-			return nil, l.problem("lines.no_year")
-		}
-		return nil, phrase.Text{}
+		return nil, t.beginDay(l, day, hasYear(text))
 	}
 
+	// row.day is t.day again if the line has no cell with a date.
 	row := t.readRow(l)
 	t.day = row.day
 	if row.fits {
 		return row.events, row.problem
 	}
 
-	if !t.day.IsZero() && t.lacksDay(text) {
+	if isHourOfDay := !t.day.IsZero() && t.lacksDay(text); isHourOfDay {
 		return t.readHour(l, text, next)
 	}
+
 	t.day = calendar.Date{}
 	return t.readWithWeekdays(l, text, t.columns)
+}
+
+// beginDay makes a day the day of the lines below l. It returns a problem if the day is so far ahead
+// that it needs a year, and has none.
+func (t *timetable) beginDay(l line, day calendar.Date, hasYear bool) (problem phrase.Text) {
+	t.day = day
+	t.lastHour = 0
+	if t.Today.AddDays(maxDaysAhead).Before(day) && !hasYear {
+		return l.problem("lines.no_year")
+	}
+	return phrase.Text{}
 }
 
 // needsDayAbove reports whether the line with the text next takes its day from a line above it.
@@ -95,7 +88,8 @@ func (t *timetable) readHour(l line, text, next string) ([]signage.Event, phrase
 	// Figures such as "12.05" must first be shown to be a time, and then get a colon.
 	begins, _ := openingOf(text)
 	if begins.ambiguous != "" {
-		if !begins.isTightRange && !t.isAmongHours(begins, next) {
+		isSurelyHour := begins.isTightRange || t.isAmongHours(begins, next)
+		if !isSurelyHour {
 			return nil, l.problem("lines.hour_or_date")
 		}
 		text = strings.Replace(text, ".", ":", 1)
@@ -103,23 +97,10 @@ func (t *timetable) readHour(l line, text, next string) ([]signage.Event, phrase
 	events, problem := t.readWithWeekdays(l, calendartext.FormatDate(t.day)+" "+text, t.columns)
 
 	// "0:30" below "22:00" may be meant for the next day, which only the editor knows.
-	if len(events) > 0 && begins.hour < t.lastHour && events[0].From < t.at(t.day, dawn) {
+	isBeforeDawn := len(events) > 0 && events[0].From < t.at(t.day, dawn)
+	if isBeforeDawn && begins.hour < t.lastHour {
 		return nil, l.problem("lines.night")
 	}
 	t.lastHour = begins.hour
 	return events, problem
-}
-
-// loneDay parses a text that holds one date and nothing else, except its correct weekday.
-func (t *timetable) loneDay(text string) (calendar.Date, bool) {
-	text = strings.TrimRight(text, ":;, ")
-	date, weekdays := withoutWeekdays(text, t.Today)
-	p, ok := readPeriod(date, t.Today)
-	isOtherDay := func(words string) bool { return !slices.Contains(daynames.Parse(words), p.From.Date.Weekday()) }
-	ok = ok && !slices.ContainsFunc(weekdays, isOtherDay)
-
-	isWholeDays := !p.From.HasTime && !p.Until.HasTime
-	ends := !p.IsOpenEnded && !p.FurtherNotice
-	isOneDay := p.Until.Date.IsZero() || p.Until.Date == p.From.Date
-	return p.From.Date, ok && isWholeDays && ends && isOneDay
 }

@@ -2,7 +2,6 @@ package pastetext
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"okienko/internal/text/calendartext"
@@ -22,7 +21,7 @@ import (
 //
 // A notice must not leave the screens while it is still true. So every coming day that its text
 // names raises [Times.Last], even one that is not worth offering, and no date is offered if the
-// text may go on beyond it.
+// text may go on beyond it. Nights, weekdays and durations have files of their own.
 
 // Times is what a text says about how long it remains true. The editor is offered its Candidates as
 // the day on which the item leaves the screens.
@@ -101,9 +100,8 @@ func ReadTimesOfList(text string, rowsEnd queue.Moment, now time.Time) Times {
 		}
 	}
 
-	// Nothing is offered if the text may go on beyond its days. The method isOpenEnded finds a
-	// beginning without an end. It is unrelated to the field IsOpenEnded, which qualifies UnclearWords.
-	if r.UnclearWords == "" && !calendartext.MentionsFurtherNotice(text) && !r.isOpenEnded() {
+	// Nothing is offered if the text may go on beyond its days.
+	if r.UnclearWords == "" && !calendartext.MentionsFurtherNotice(text) && !r.beginsWithoutEnd() {
 		r.Candidates = r.candidates()
 	}
 	return r.Times
@@ -187,72 +185,6 @@ func (r *reader) collectMentions(matches []timescan.Match) {
 	}
 }
 
-// attachNights makes a day run into the next morning if words elsewhere say so, as in "8 grudnia
-// nie będzie wody w godz. 22.00-5.00". The words belong to the last day before them, or else to
-// the text's first day.
-func (r *reader) attachNights(matches []timescan.Match) {
-	if len(r.mentions) == 0 {
-		return
-	}
-
-	daysBefore := 0
-	for _, match := range matches {
-		if namesDays(match) {
-			daysBefore++
-			continue
-		}
-
-		i := max(0, daysBefore-1)
-		isNight := match.Kind == timescan.NextDay ||
-			match.Kind == timescan.Clock && crossesMidnight(match) ||
-			daysBefore > 0 && endsNextMorning(r.mentions[i], match)
-		if isNight && r.ownsNight(i, match) {
-			r.mentions[i].runOvernight()
-		}
-	}
-}
-
-// ownsNight reports whether a night begins on the day of mention i. A night in another sentence
-// does so only if something takes place or begins on that day. The date of a letter and a deadline
-// have no night.
-func (r *reader) ownsNight(i int, night timescan.Match) bool {
-	m := r.mentions[i]
-	both := r.text[min(m.From, night.From):max(m.To, night.To)]
-	if _, rest := cutSentence(both); rest == "" && !strings.Contains(both, "\n") {
-		return true
-	}
-
-	role := r.roleOf(i)
-	return role == event || role == reached
-}
-
-// beginsNight reports whether a mention's sentence speaks of a night that begins on the mention's
-// day. It is false for a Thursday in "nocą (ze środy na czwartek)", where the night ends on that day.
-func beginsNight(m mention, sentence string) bool {
-	if m.isRange || !atNight.MatchString(sentence) {
-		return false
-	}
-
-	endsOnDay := func(p timescan.Part) bool {
-		return p.Kind == timescan.Weekday && p.Link == timescan.Onto && p.Weekday == m.last.Weekday()
-	}
-	for _, match := range append(timescan.Scan(sentence), m.Match) {
-		if slices.ContainsFunc(match.Parts, endsOnDay) {
-			return false
-		}
-	}
-	return true
-}
-
-// endsNextMorning reports whether a match is the "do godz. 5" after a mention's "od godz. 22".
-func endsNextMorning(m mention, match timescan.Match) bool {
-	const noon = 12 * 60
-	if match.Kind != timescan.Clock || !match.Parts[0].IsUntil() || len(m.clocks) != 1 {
-		return false
-	}
-	return minutesOf(match.Parts[0]) < min(noon, minutesOf(m.clocks[0]))
-}
-
 // readMentions adds each mention to the result, according to its role.
 func (r *reader) readMentions() {
 	var nearDates []Date
@@ -308,167 +240,4 @@ func (r *reader) readHours(match timescan.Match) {
 	if len(r.coming) == 0 && crossesMidnight(match) {
 		r.noteDayToOutlast(match, r.today.AddDays(1))
 	}
-}
-
-// readWeekdays reads weekdays without a date. Only "w najbliższy piątek" (this coming Friday) is
-// sure enough to be offered as an end. Other weekdays only make the text last until the next such
-// day. Opening hours, such as "pon.-pt. 8-15", and past events are ignored.
-func (r *reader) readWeekdays(match timescan.Match) {
-	weekdays := match.PartsOfKind(timescan.Weekday)
-	opening := match.Parts[0]
-	first := weekdays[0]
-	last := weekdays[len(weekdays)-1]
-	sentence := sentenceAround(r.text, match.Span)
-	isWorkingWeek := len(weekdays) > 1 && first.Weekday == time.Monday &&
-		(last.Weekday >= time.Friday || last.Weekday == time.Sunday)
-	isTimetable := opening.Preposition == "" && len(match.PartsOfKind(timescan.Clock)) != 1
-
-	switch {
-	case first.IsRepeated || last.IsRepeated:
-		r.readRepetition(match)
-		return
-	case isWorkingWeek || isTimetable || pastEvent.MatchString(sentence):
-		return
-	}
-
-	// "Do piątku" is counted from the day that was named before it.
-	day := r.today
-	for _, m := range r.coming {
-		if opening.IsUntil() && m.To <= match.From && day.Before(m.first) {
-			day = m.first
-		}
-	}
-
-	// "Next Friday", and "this coming Friday" on a Friday, may mean a week later. The later reading
-	// is taken, so that the notice does not leave too early.
-	day = nextWeekday(day, first.Weekday)
-	isUnclear := first.IsLater || first.IsComing && day == r.today
-	if isUnclear {
-		day = day.AddDays(7)
-	}
-	if opening.IsFrom() {
-		r.noteStart(match, r.at(day, 0))
-	}
-
-	// "This coming Friday" is offered as an end if it is one certain day, is not a beginning ("from
-	// this coming Friday"), and the text has no other date to offer.
-	if first.IsComing && !isUnclear && len(weekdays) == 1 && !opening.IsFrom() && len(r.dates) == 0 {
-		r.readComingWeekday(match, day)
-		return
-	}
-
-	day = nextWeekday(day, last.Weekday)
-	if len(weekdays) == 1 && crossesMidnight(match) {
-		day = day.AddDays(1)
-	}
-	if r.endOf(day) > r.Last {
-		r.noteDayToOutlast(match, day)
-	}
-}
-
-// readRepetition reads "w każdy wtorek" and "co tydzień", beside which a single date may be only
-// the first of many.
-func (r *reader) readRepetition(match timescan.Match) {
-	hasOnlySingleDays := len(r.dates) > 0 && !slices.ContainsFunc(r.dates, func(d Date) bool { return d.isRange || !d.isEvent })
-	if hasOnlySingleDays && !openingHours.MatchString(sentenceAround(r.text, match.Span)) {
-		r.noteUnclear(match, false)
-	}
-}
-
-// readComingWeekday reads "w najbliższy piątek" as "pojutrze" is read.
-func (r *reader) readComingWeekday(match timescan.Match, day calendar.Date) {
-	match.Parts = slices.Clone(match.Parts)
-	for i, p := range match.Parts {
-		if p.Kind == timescan.Weekday {
-			match.Parts[i].Kind = timescan.NearDay
-			match.Parts[i].Count = r.today.DaysUntil(day)
-		}
-	}
-
-	m := newMention(match, r.today)
-	role := event
-	if match.Parts[0].IsUntil() {
-		role = lastDay
-	}
-	r.coming = append(r.coming, m)
-	r.noteDay(match, m.last)
-	r.dates = withDate(r.dates, r.dateOf(m, role))
-}
-
-// nextWeekday returns the first day with the given weekday that is not before from.
-func nextWeekday(from calendar.Date, weekday time.Weekday) calendar.Date {
-	return from.AddDays((int(weekday) - int(from.Weekday()) + 7) % 7)
-}
-
-// readLength reads a duration, or words that the scanner could not resolve, such as "do końca
-// ferii" (until the end of the holidays). If they may carry the text beyond its last named day, it
-// records them as unclear.
-//
-// The first case that applies wins, and the cases without a body ignore the words. A weekly
-// repetition comes first, because the second case would discard it. The third case takes exact
-// durations, whose last day can be computed, so the later cases see only unresolved words.
-func (r *reader) readLength(match timescan.Match) {
-	p := match.Parts[0]
-	sentence := sentenceAround(r.text, match.Span)
-
-	// Unit is set for a length, even a vague one such as "kilka dni" (a few days). Day is set for a
-	// date that the scanner could not resolve, such as "31 lutego".
-	saysUntilWhen := p.IsUntil() || p.IsWhole || p.IsLater || p.Preposition == "przez" || p.Unit != 0 || p.Day != 0
-	isOfDays := strings.Contains(strings.ToLower(match.WithLead().In(r.text)), " dni")
-
-	switch {
-	case p.IsRepeated && p.Unit == timescan.Weeks:
-		r.readRepetition(match)
-	case p.Unit != 0 && !r.isDurationOfMatter(match): // the length of something else, such as "two days earlier"
-	case match.Kind == timescan.Duration:
-		if day := r.lastDayOf(match); r.endOf(day) > max(r.Last, r.endOf(r.today)) {
-			r.noteDayToOutlast(match, day)
-			r.noteUnclear(match, false)
-		}
-	case p.Unit == timescan.Hours || p.Hour != 0: // within one day: "kilka godzin" (a few hours), "o 6 wieczorem"
-	case p.Year != 0 && p.Year < r.today.Year || pastEvent.MatchString(sentence): // about the past
-	case p.IsLater && isOfDays && moves.MatchString(sentence): // "przesuniemy na kolejne dni" (we will move it to later days)
-		r.noteUnclear(match, len(r.coming) == 0)
-	case saysUntilWhen,
-		p.IsComing && len(r.coming) == 0, // but not "w najbliższy weekend, 5-6 grudnia"
-		finishes.MatchString(sentence):   // "Koniec prac planujemy na wiosnę"
-		r.noteUnclear(match, true)
-	}
-}
-
-// lastDayOf returns the day on which a duration ends at the earliest. It runs from the latest
-// beginning that the text names, or in "14 dni od zakończenia" from the last day.
-func (r *reader) lastDayOf(match timescan.Match) calendar.Date {
-	from := queue.At(r.now)
-	for _, m := range r.coming {
-		if !m.opening().IsUntil() {
-			from = max(from, r.beginningOf(m))
-		}
-	}
-
-	if countedFromEnd.MatchString(after(r.text, match.To)) {
-		from = max(from, r.Last, r.endOf(r.today))
-	}
-
-	// The first day counts too, so each case takes off a day or a minute: two days from Monday end
-	// on Tuesday.
-	begins := from.Time().In(r.now.Location())
-	p := match.Parts[0]
-	var ends time.Time
-	switch p.Unit {
-	case timescan.Hours:
-		ends = begins.Add(time.Duration(p.Count)*time.Hour - time.Minute)
-	case timescan.Days:
-		ends = begins.AddDate(0, 0, p.Count-1)
-	case timescan.WorkingDays:
-		const weekend, workingWeek = 2, 5 // a weekend is added for each full working week, and one more in case the days straddle one
-		ends = begins.AddDate(0, 0, p.Count-1+weekend*(p.Count/workingWeek+1))
-	case timescan.Weeks:
-		ends = begins.AddDate(0, 0, 7*p.Count-1)
-	case timescan.Months:
-		ends = begins.AddDate(0, p.Count, -1)
-	case timescan.Years:
-		ends = begins.AddDate(p.Count, 0, -1)
-	}
-	return calendar.DateOf(ends, ends.Location())
 }

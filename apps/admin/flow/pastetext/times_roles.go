@@ -182,10 +182,10 @@ func (r *reader) roleOfComing(m mention, lead, sentence string) role {
 	return event
 }
 
-// isOpenEnded reports whether the text's first coming day begins something whose end it never
+// beginsWithoutEnd reports whether the text's first coming day begins something whose end it never
 // names. Its later days are then only things that happen meanwhile. A day on which signing up
 // begins leads to its event.
-func (r *reader) isOpenEnded() bool {
+func (r *reader) beginsWithoutEnd() bool {
 	if len(r.coming) == 0 {
 		return false
 	}

@@ -37,9 +37,15 @@ func SetVolume(h *plan.Hall, text string) bool {
 	return true
 }
 
-// SetQuietHours parses quiet hours, which may pass midnight, and sets them in h. It reports whether
-// they are valid.
+// SetQuietHours parses the hours in which a hall's calls are quiet, such as "12-14" or "22-6", and
+// sets them in h. An empty text means none. If the text is not valid, it returns false and leaves h
+// as it is.
 func SetQuietHours(h *plan.Hall, text string) bool {
-	span, ok := calendartext.ParseHours(text)
-	return (ok || span.From > span.To) && h.SetQuietSpan(span)
+	// ParseHours is meant for opening hours. It refuses hours that pass midnight, but still returns them.
+	span, isWithinOneDay := calendartext.ParseHours(text)
+	passesMidnight := span.From > span.To
+	if !isWithinOneDay && !passesMidnight {
+		return false
+	}
+	return h.SetQuietSpan(span)
 }

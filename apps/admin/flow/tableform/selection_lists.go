@@ -11,61 +11,105 @@ import (
 	"okienko/office/signage"
 )
 
-// In the form of a source, the editor ticks which of a spreadsheet's columns, and which lines of text
-// around its table, appear on the screens. This file has those two lists. last is the most recently
-// fetched table, and a tick is written into the source's settings, o.
+// A source is a spreadsheet that the office fetches again and again. In its form, the editor ticks
+// which of its columns, and which lines of text around its table, appear on the screens. This file has
+// those two lists.
+//
+// Each list is first made as data: a [tick] holds the source's settings as they would be after a click.
+// The settings store a choice of columns in two ways. Usually their Selection says of each column
+// whether it is shown. If the sheet has more columns than fit on a screen, their Columns name the few
+// that are.
 
-// addSelectionLists adds the lists of a source's columns and lines.
-func addSelectionLists(b *builder.Builder, last signage.Grid, o *signage.Origin) {
-	s := selectionOf(signage.Source{Origin: *o, Data: signage.Data{Table: last}})
+// tick is a column or a line in a list.
+type tick struct {
+	name    string // as in the sheet
+	label   string
+	isShown bool
+
+	// toggled returns the source's settings with this tick reversed. It is nil if the tick must stay.
+	toggled func() signage.Origin
+}
+
+// addSelectionLists adds the lists of a source's columns and lines. last is the most recently fetched
+// table, and a click is written into settings.
+func addSelectionLists(b *builder.Builder, last signage.Grid, settings *signage.Origin) {
+	s := selectionOf(signage.Source{Origin: *settings, Data: signage.Data{Table: last}})
 	if len(s.columns) > signage.MaxWideColumns {
-		addShownColumns(b, wideSheetOptions(last, o))
+		addShownColumns(b, tickOptions(wideSheetTicks(last, *settings), settings))
 	} else {
-		const minColumns = 1
-		addShownColumns(b, entryOptions(s.columns, minColumns, s.withColumns, o))
+		addShownColumns(b, tickOptions(s.columnTicks(), settings))
 	}
 
 	if len(s.lines) > 0 {
-		const minLines = 0
-		addMultiSelect(b, "table_lines", "table.field.lines", entryOptions(s.lines, minLines, s.withLines, o))
+		addMultiSelect(b, "table_lines", "table.field.lines", tickOptions(s.lineTicks(), settings))
 	}
 }
 
-// entryOptions returns an option for each column or line. with returns the settings with one of them
-// shown or hidden. The last minShown ticks cannot be removed.
-func entryOptions(all table.Entries, minShown int, with func(table.Status, ...string) signage.Origin, o *signage.Origin) (options []builder.Option) {
-	mayHide := len(all.TextsWith(table.Shown)) > minShown
-	for _, e := range all {
-		isShown := e.Status == table.Shown
-		toggle := func() {
-			if !isShown {
-				*o = with(table.Shown, e.Text)
-			} else if mayHide {
-				*o = with(table.Hidden, e.Text)
+// tickOptions returns the options of a list, which write into settings.
+func tickOptions(ticks []tick, settings *signage.Origin) (options []builder.Option) {
+	for _, t := range ticks {
+		click := func() {
+			if t.toggled != nil {
+				*settings = t.toggled()
 			}
 		}
-		options = append(options, builder.Option{ID: "=" + e.Text, Label: phrase.Literal(table.CleanCell(e.Text)), On: isShown, Choose: toggle})
+		options = append(options, builder.Option{ID: "=" + t.name, Label: phrase.Literal(t.label), On: t.isShown, Choose: click})
 	}
 	return options
 }
 
-// wideSheetOptions returns the options for a sheet with more columns than a screen shows. The editor
-// ticks as many as fit, and their names are stored in o.Columns.
-func wideSheetOptions(last signage.Grid, o *signage.Origin) (options []builder.Option) {
+// columnTicks returns the ticks of a sheet whose columns all fit. The last shown column must stay.
+func (s selection) columnTicks() (ticks []tick) {
+	isOneShown := len(s.columns.TextsWith(table.Shown)) == 1
+	for _, column := range s.columns {
+		t := tick{name: column.Text, label: table.CleanCell(column.Text), isShown: column.Status == table.Shown}
+		if mustStay := t.isShown && isOneShown; !mustStay {
+			t.toggled = func() signage.Origin { return s.withColumns(reversed(column.Status), column.Text) }
+		}
+		ticks = append(ticks, t)
+	}
+	return ticks
+}
+
+func (s selection) lineTicks() (ticks []tick) {
+	for _, line := range s.lines {
+		t := tick{name: line.Text, label: table.CleanCell(line.Text), isShown: line.Status == table.Shown}
+		t.toggled = func() signage.Origin { return s.withLines(reversed(line.Status), line.Text) }
+		ticks = append(ticks, t)
+	}
+	return ticks
+}
+
+// reversed returns the status after a click. A column or line that waits for a decision becomes shown.
+func reversed(status table.Status) table.Status {
+	if status == table.Shown {
+		return table.Hidden
+	}
+	return table.Shown
+}
+
+// wideSheetTicks returns the ticks of a sheet with more columns than fit. At least one column is
+// shown, and at most MaxWideColumns.
+func wideSheetTicks(last signage.Grid, settings signage.Origin) (ticks []tick) {
 	all := last.Outline.Headings
-	shown := shownColumns(last, o.Columns)
+	shown := shownColumns(last, settings.Columns)
 	for _, name := range all {
-		isShown := slices.Contains(shown, name)
-		toggle := func() {
-			ticked := withMember(shown, name, !isShown)
-			next := slices.DeleteFunc(slices.Clone(all), func(other string) bool { return !slices.Contains(ticked, other) })
-			if 0 < len(next) && len(next) <= signage.MaxWideColumns {
-				o.Columns = next // in the sheet's order
-			}
+		t := tick{name: name, label: name, isShown: slices.Contains(shown, name)}
+
+		ticked := withMember(shown, name, !t.isShown)
+		next := settings
+		next.Columns = inOrderOf(all, ticked)
+		if 0 < len(next.Columns) && len(next.Columns) <= signage.MaxWideColumns {
+			t.toggled = func() signage.Origin { return next }
 		}
-		options = append(options, builder.Option{ID: "=" + name, Label: phrase.Literal(name), On: isShown, Choose: toggle})
+		ticks = append(ticks, t)
 	}
-	return options
+	return ticks
+}
+
+// inOrderOf returns those of all that are among some.
+func inOrderOf(all, some []string) []string {
+	return slices.DeleteFunc(slices.Clone(all), func(name string) bool { return !slices.Contains(some, name) })
 }
 
 // shownColumns returns the headings of the columns that the screens show: the chosen ones, or else all
@@ -79,9 +123,9 @@ func shownColumns(last signage.Grid, chosen []string) []string {
 		return all
 	}
 
+	// The table's header may have a unit, such as "(zł)", that the sheet's heading lacks.
 	header := meaning.Distinct(last.Header)
-	had := append(builder.Map(header, meaning.WithoutUnit), header...)
-	return slices.DeleteFunc(all, func(name string) bool { return !slices.Contains(had, name) })
+	return inOrderOf(all, append(builder.Map(header, meaning.WithoutUnit), header...))
 }
 
 // addShownColumns adds the list of shown columns, with a hint that names their limit.
