@@ -55,5 +55,9 @@ func TestTheQuestionsAboutTheEnd(t *testing.T) {
 		w.Edit("Objazd ulicy Polnej")
 		w.Type("until", "13.12")
 	})
-	checkScenes(t, "question-", scenes, "unclear-time", "later-date", "extended")
+	add("level", "level0_3", func(w *contenttest.Window) {
+		w.Clipboard.Text = "Silny wiatr\nIMGW ostrzega: porywy do 110 km/h. Nie parkuj pod drzewami."
+		w.Press("paste", "first_line", "pasted_look")
+	})
+	checkScenes(t, "question-", scenes, "unclear-time", "later-date", "extended", "level")
 }
