@@ -90,7 +90,9 @@ func (m Model) focusID(form []page.Block) string {
 	switch {
 	case m.focusCount == 0 || firstField < 0:
 		return stepsID
-	case hasPassword && m.isPasswordRefused():
+	case hasPassword && m.mail.server.Address != "":
+		// The check that may ask for the password again answers only after the focus is set. A password
+		// typed into the first field would replace a saved setting, and be visible.
 		return passwordID
 	}
 	return form[firstField].ID

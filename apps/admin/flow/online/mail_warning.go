@@ -28,10 +28,6 @@ func (s mailState) currentProblem() string {
 	return s.problem.Code
 }
 
-// isPasswordRefused reports whether mail is stuck because the server refuses the account or its
-// password.
-func (m Model) isPasswordRefused() bool { return m.isMailStuck() && m.mail.currentProblem() == "login" }
-
 // mailWarning returns the warning about stuck mail. Its button opens the step, which checks the server.
 func (m Model) mailWarning() section.Warning {
 	check := section.Link("attention.do_check", section.Online, string(mailStep))

@@ -70,13 +70,13 @@ func TestOpeningTheStepDoesNotSignInAgainWhileMailWorks(t *testing.T) {
 	}
 }
 
-func TestARefusedPasswordIsWhatTheAlarmsButtonSelects(t *testing.T) {
-	for code, want := range map[string]string{"login": passwordID, "busy": addressID} {
+func TestTheMailAlarmsButtonSelectsThePasswordWhateverTheMembersReport(t *testing.T) {
+	for _, problem := range []MailProblem{{Code: "login", At: noon}, {Code: "login", At: noon.Add(-24 * time.Hour)}, {}} {
 		g := withStuckMail(t)
-		g.tell(MailProblem{Code: code, At: noon})
+		g.tell(problem)
 		g.tell(g.m.Warnings(g.w)[0].Remedies[0].Open)
-		if got := g.page().Focus; got != want {
-			t.Errorf("after the problem %q, got the focus on %q, want %q", code, got, want)
+		if got := g.page().Focus; got != passwordID {
+			t.Errorf("after the problem %+v, got the focus on %q, want %q", problem, got, passwordID)
 		}
 	}
 }
