@@ -294,6 +294,8 @@ func (m Model) onFailed(id string) (Model, []Intent) {
 		return m, nil
 	case m.failureKey == "welcome.backup_damaged" || m.failureKey == "welcome.backup_unreadable":
 		return m.goTo(stepChooseBackup), nil // retyping the key would not help
+	case m.returnTo == stepEnterCode && m.needsOtherAddress():
+		return m.goTo(stepEnterCode).focusOn(addressID), nil
 	}
 	return m.goTo(m.returnTo), nil
 }

@@ -48,3 +48,10 @@ func (m Model) whereCalled() []page.Block {
 	}
 	return nil
 }
+
+// needsOtherAddress reports whether a join has failed because nobody answers at the typed address,
+// or because no address was typed and no office was found. The code has not been tried then.
+func (m Model) needsOtherAddress() bool {
+	calledListedOffice := m.field(addressID) == "" && len(m.addresses()) > 0
+	return m.failureKey == "joining.nobody_there" && !calledListedOffice
+}

@@ -87,3 +87,23 @@ func TestACodeForAnotherProgramNamesBoth(t *testing.T) {
 		t.Errorf("got %q, want both programs", got)
 	}
 }
+
+func TestTryingAgainSelectsTheAddressIfNobodyHasAnswered(t *testing.T) {
+	for _, c := range []struct {
+		address, reason string
+		selectsAddress  bool
+	}{
+		{"", "joining.nobody_there", true},
+		{"203.0.113.9", "joining.nobody_there", true},
+		{"203.0.113.9", "joining.wrong_code", false},
+	} {
+		p := begin(t, Config{Role: "hall"})
+		p.failsToJoin(c.address, c.reason)
+		p.press(nextID)
+
+		p.on(stepEnterCode)
+		if got := p.m.Page().Focus; (got == addressID) != c.selectsAddress {
+			t.Errorf("%+v: got the focus on %q", c, got)
+		}
+	}
+}

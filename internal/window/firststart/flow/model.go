@@ -325,9 +325,15 @@ func (m Model) warnAt(id, key string, pairs ...string) Model {
 	m.line = page.Warn(key, pairs...)
 	m.fieldError = fieldWarning{id, m.line.Text.Key}
 	if id != "" {
-		m.refusals++
-		m.refusedField = id
+		m = m.focusOn(id)
 	}
+	return m
+}
+
+// focusOn moves the focus to a field that the user must correct.
+func (m Model) focusOn(id string) Model {
+	m.refusals++
+	m.refusedField = id
 	return m
 }
 
