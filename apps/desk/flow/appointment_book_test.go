@@ -70,8 +70,8 @@ func TestBookingBeforeTheDayIsOpen(t *testing.T) {
 
 func TestAWrongContactBooksNothing(t *testing.T) {
 	for typed, want := range map[string]string{
-		"601 234": "agenda.wrong_phone", "ola@example": "agenda.wrong_mail", "ola nowak@example.org": "agenda.wrong_mail",
-		"601234567 Ola": "bookingcard.only_number", "a@example.org b@example.org": "agenda.wrong_mail",
+		"601 234": "agenda.wrong_phone", "ola@example": "refusal.mail_incomplete", "ola nowak@example.org": "refusal.mail_space",
+		"601234567 Ola": "bookingcard.only_number", "a@example.org b@example.org": "refusal.mail_several",
 	} {
 		d := atContact(typed)
 		d.Press(Accept)

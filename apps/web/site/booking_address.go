@@ -162,6 +162,9 @@ func (req *bookingRequest) changeAddress() {
 
 	switch code := refusalOf(err); code {
 	case contact.WrongMail, contact.TooManyBookings, vaultFull, booking.TooManyAddresses, booking.ChangedMeanwhile:
+		if code == contact.WrongMail {
+			code = queue.Code(contact.WrongMailCode(typed))
+		}
 		req.booker.drafts.edit(req.id(), func(d *draft) { d.Refusals = []fieldRefusal{{"mail", code}} })
 		req.redirect(form)
 	default:

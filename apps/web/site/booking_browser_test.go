@@ -75,7 +75,7 @@ func TestAMistypedAddressGivesAStrangerOnlyTheTime(t *testing.T) {
 					link.by.site = w.site
 					own.below("/address").says(200).lacks(typo)
 				}
-				own.below("/address").send("mail", "resident").says(422, `value="resident"`).
+				own.below("/address").send("mail", "resident").says(422, `value="resident"`, "has no @ sign").
 					send("mail", rightAddress).says(200, rightAddress, code[:3]+"</span> <span>"+code[3:])
 				link.send().says(404)
 

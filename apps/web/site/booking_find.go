@@ -72,7 +72,7 @@ func (req *bookingRequest) parseFindForm(form findPage) (q cluster.CodeQuestion,
 	today := calendar.DateOf(req.booker.office.Now().Time(), req.zone)
 	day, ok := calendartext.ParseDateTime(form.Day, today)
 	if !ok {
-		mistakes = append(mistakes, formError{"day", req.t("book.find_day_wrong")})
+		mistakes = append(mistakes, formError{"day", req.t(calendartext.ErrorKey(form.Day, "book.find_day_wrong"))})
 	}
 	return cluster.CodeQuestion{Code: code, Date: day.Date}, mistakes
 }

@@ -147,7 +147,7 @@ func (req *bookingRequest) validateContact(typed draft) (d draft, ok bool) {
 	if req.office.Mails {
 		d.Mail, ok = contact.ParseMail(typed.Mail)
 		if !ok {
-			mistakes = append(mistakes, fieldRefusal{"mail", contact.WrongMail})
+			mistakes = append(mistakes, fieldRefusal{"mail", queue.Code(contact.WrongMailCode(typed.Mail))})
 		}
 	}
 	d.Phone, ok = contact.ParsePhoneIn(typed.Phone, req.office.CallingCode())

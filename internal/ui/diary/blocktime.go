@@ -206,7 +206,7 @@ func (f blockForm) parse(s session.Session) (e plan.CalendarEntry, wrongField st
 	case f.desk == "":
 		return e, BlockDeskID, phrase.T("diary.choose_desk")
 	case !isDay || day.Before(s.Today()):
-		return e, BlockDayID, phrase.T("diary.wrong_day")
+		return e, BlockDayID, phrase.T(calendartext.ErrorKey(f.day, "diary.wrong_day"))
 	case !isHours || !hours.Valid() || hours.HasBreak():
 		return e, BlockHoursID, phrase.T("diary.wrong_hours")
 	case day == s.Today() && hours.To <= s.Bookings.Zone.TimeOfDay(s.Now):

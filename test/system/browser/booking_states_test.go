@@ -68,7 +68,7 @@ func (b *booker) auditForm() {
 	b.Fill("#phone", "12")
 	b.Eval(`document.querySelectorAll("[value=sign_language], [value=ground_floor]").forEach(e => e.click())`, nil)
 	b.ClickAndLoad(submit)
-	b.audit("contact-error", "refusal.wrong_mail")
+	b.audit("contact-error", "refusal.mail_no_at")
 	b.Fill("#mail", "a.resident.with.a.rather.long.address@example.org")
 	b.Fill("#phone", "601234567")
 	b.office.Advance(booking.HoldFor, b.web)

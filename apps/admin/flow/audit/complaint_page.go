@@ -5,6 +5,7 @@ import (
 
 	"okienko/apps/admin/flow/saving"
 	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
@@ -40,7 +41,7 @@ func (pb *pageBuilder) complaintPage(w section.Env) {
 	day.Form = true
 	day.Today = pb.today().String()
 	if pb.invalidField == fromID {
-		day.Error = phrase.T("trace.fault_date")
+		day.Error = phrase.T(calendartext.ErrorKey(day.Value, "trace.fault_date"))
 	}
 	pb.Field(ticketID, phrase.T("trace.field_ticket"), pb.complaint.ticket, builder.Setter(&pb.complaint.ticket)).HalfWidth = true
 

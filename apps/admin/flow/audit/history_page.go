@@ -96,7 +96,7 @@ func (pb *pageBuilder) filters(search func()) {
 		field.Form = true
 		field.Today = pb.today().String()
 		if pb.invalidField == field.ID {
-			field.Error = phrase.T("trace.fault_date")
+			field.Error = phrase.T(calendartext.ErrorKey(field.Value, "trace.fault_date"))
 		}
 	}
 

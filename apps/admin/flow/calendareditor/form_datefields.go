@@ -105,7 +105,7 @@ func (f *form) daysError(today calendar.Date) phrase.Text {
 	if when, ok := calendartext.ParseWhen(withYear, today); ok && len(when.Period.Days) > 1 {
 		return phrase.T("dates.fault_year")
 	}
-	return phrase.T("dates.fault_days")
+	return phrase.T(calendartext.ErrorKey(f.text(daysID), "dates.fault_days"))
 }
 
 // repeat gives the form a period from the controls. If p has weekdays or weeks but at most one

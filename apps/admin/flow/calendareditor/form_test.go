@@ -81,7 +81,8 @@ func TestEachNoticeIsOneEntry(t *testing.T) {
 func TestWhatCannotBeAppliedSaysWhy(t *testing.T) {
 	for steps, want := range map[string]string{
 		"kind=Closed":                                     "Type days like",
-		"days=31.11; kind=Closed":                         "Type days like",
+		"days=31.11; kind=Closed":                         "does not have so many days",
+		"days=some day; kind=Closed":                      "Type days like",
 		"days=20.11; kind=Closed":                         "This is in the past",
 		"days=6.12; kind=Closed":                          "closed then anyway",
 		"days=1-3.12; kind=Closed; repeat; weekdays=Fri":  "is such a weekday",

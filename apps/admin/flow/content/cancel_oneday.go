@@ -110,7 +110,7 @@ func (ov *officeView) cancelledDay(f *cancelform.Form) (_ queue.Interval, proble
 	today := ov.dateOf(ov.now)
 	date, isRead := calendartext.ParseDay(f.Day, today, today)
 	if !isRead || date.Before(today) {
-		return queue.Interval{}, phrase.T("calloff.standing.wrong_day")
+		return queue.Interval{}, phrase.T(calendartext.ErrorKey(f.Day, "calloff.standing.wrong_day"))
 	}
 	return queue.Interval{From: ov.momentOn(date, 0), To: ov.momentOn(date.AddDays(1), 0)}, phrase.Text{}
 }

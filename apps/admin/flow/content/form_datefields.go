@@ -47,6 +47,9 @@ func (pb *formFields) dateOrTime(id string, at queue.Moment, e dayEdge, set func
 func (ov *officeView) dateError(text string, fallback phrase.Text) phrase.Text {
 	d, wrong := calendartext.WrongWeekday(text, ov.dateOf(ov.now))
 	if !wrong {
+		if key := calendartext.ErrorKey(text, ""); key != "" {
+			return phrase.T(key)
+		}
 		return fallback
 	}
 

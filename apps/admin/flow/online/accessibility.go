@@ -40,11 +40,11 @@ const (
 )
 
 // errorKey returns the catalogue key of the message about an invalid text.
-func (k valueKind) errorKey() string {
+func (k valueKind) errorKey(text string) string {
 	return []string{
 		textKind:    "online.want_words",
-		mailboxKind: "online.want_mailbox",
-		dateKind:    "online.want_date",
+		mailboxKind: mailboxErrorKey(text),
+		dateKind:    calendartext.ErrorKey(text, "online.want_date"),
 		linkKind:    "online.want_link",
 	}[k]
 }
@@ -160,14 +160,15 @@ func (pb *pageBuilder) statementForm() {
 func (m *Model) publish(s remote.Statement) {
 	var ids []string
 	for _, field := range statementFields(&s) {
-		text := plan.Tidy(plaintext.Decode(m.value(field.id, m.savedText(field))))
+		typed := plan.Tidy(plaintext.Decode(m.value(field.id, m.savedText(field))))
+		text := typed
 		ok := !field.isRequired // an empty field is valid unless it is required
 		if text != "" {
 			text, ok = field.kind.parse(text, m.today())
 		}
 		if !ok {
 			m.showsLinks = m.showsLinks || field.kind == linkKind // a wrong link must not stay folded away
-			m.reject(field.id, field.kind.errorKey())
+			m.reject(field.id, field.kind.errorKey(typed))
 			return
 		}
 

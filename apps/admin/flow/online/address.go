@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"okienko/internal/status/remote"
+	"okienko/internal/text/hostport"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/plaintext"
@@ -85,7 +86,7 @@ func (m *Model) saveAddress() {
 	case m.plan.Revision == 0:
 		m.nav.Warn(phrase.T("online.no_office"))
 	case slices.ContainsFunc(next.Check(), func(p plan.Problem) bool { return p.Path == "status_address" }):
-		m.reject(webAddressID, "online.want_address")
+		m.reject(webAddressID, webAddressErrorKey(typed))
 	case next.StatusAddress == m.plan.StatusAddress:
 		m.retest()
 	case next.StartsUntold(&m.plan): // booking would begin under an incomplete privacy notice
@@ -95,6 +96,20 @@ func (m *Model) saveAddress() {
 	default:
 		m.send(job{phrase.T("online.saved"), page.Fields{webAddressID: typed}}, queue.AdoptPlan{Plan: next})
 	}
+}
+
+// webAddressErrorKey returns the catalogue key of the error for a refused web address. It names the
+// mistake if that is in the host or the port.
+func webAddressErrorKey(typed string) string {
+	if _, rest, hasScheme := strings.Cut(typed, "://"); hasScheme {
+		typed = rest
+	}
+
+	host, _, _ := strings.Cut(typed, "/")
+	if _, problem := hostport.Parse(host); host != "" && !problem.Empty() {
+		return problem.Key
+	}
+	return "online.want_address"
 }
 
 // ticketAddress completes an address as people type it to the prefix that a ticket's code is

@@ -5,6 +5,7 @@ import (
 
 	"okienko/apps/admin/flow/nav"
 	"okienko/internal/text/calendartext"
+	"okienko/internal/text/contact"
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
 	"okienko/office/calendar"
@@ -58,3 +59,12 @@ func (m *Model) cancelSecondPress() { m.nav.ClearNoticeAbout(awaitsSecondPress) 
 
 // refusal returns why the person may not change computers or mail, or nil.
 func (m Model) refusal() *queue.Refusal { return m.env.Forbids(booking.SetMailServer{}) }
+
+// mailboxErrorKey returns the catalogue key of the error for a missing or invalid mail address.
+func mailboxErrorKey(typed string) string {
+	code := contact.WrongMailCode(typed)
+	if typed == "" || code == contact.WrongMail { // that code's text offers to leave the field empty
+		return "online.want_mailbox"
+	}
+	return "refusal." + code
+}

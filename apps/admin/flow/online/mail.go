@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"okienko/internal/text/contact"
+	"okienko/internal/text/hostport"
 	"okienko/office/booking"
 	"okienko/office/queue"
 )
@@ -128,16 +129,19 @@ func (s mailState) validate() (id, why string) {
 	server := s.typedServer()
 	_, fromOK := contact.ParseMail(server.From)
 	_, testOK := contact.ParseMail(s.form.testTo)
+	_, addressProblem := hostport.Parse(s.form.address)
 
 	switch {
 	case server.Address == "" && s.form.provider == "":
 		return addressID, "online.want_server"
+	case !addressProblem.Empty() && s.form.provider == "":
+		return addressID, addressProblem.Key
 	case server.From == "" || !fromOK:
-		return senderID, "online.want_mailbox"
+		return senderID, mailboxErrorKey(server.From)
 	case server.User != "" && server.Password.IsZero() && s.form.password == "":
 		return passwordID, "online.want_password"
 	case !testOK:
-		return testToID, "online.want_mailbox"
+		return testToID, mailboxErrorKey(s.form.testTo)
 	case s.form.provider != "":
 		return s.validateProvider()
 	}

@@ -129,7 +129,7 @@ func (m *Model) playsBlock(r report) page.Block {
 	t := m.table(r.lines, r.by)
 	block := page.Block{Kind: page.Table, ID: "table", Filter: true, Empty: phrase.T("plays.none")}
 	if r.from.IsZero() {
-		block.Empty = phrase.T("trace.line_wrong_date")
+		block.Empty = phrase.T(calendartext.ErrorKey(r.typed[fromID]+" - "+r.typed[toID], "trace.line_wrong_date"))
 	}
 	for i, c := range t.Columns {
 		block.Columns = append(block.Columns, page.Column{Header: c.Header, Number: i > 0})

@@ -841,6 +841,10 @@ func TestWhatIsTypedWithoutSenseIsNotAppliedAsItWas(t *testing.T) {
 	w.open(forms.HolidaysPart)
 	w.press(forms.HolidayDays)
 	w.update(page.Typed{ID: forms.HolidayDays + "[0].reason", Text: "Remanent"}, page.Typed{ID: forms.HolidayDays + "[0].date", Text: "31.11.2026"})
+	w.blur(forms.HolidayDays + "[0].date")
+	if b, _ := w.page().Block(forms.HolidayDays + "[0].date"); b.Error.Key != "dates.fault_impossible" {
+		t.Errorf("got the error %q, want that November has no such day", b.Error.Key)
+	}
 	if b := w.applyButton(); !b.Off {
 		t.Error("a draft with an invalid date can be applied")
 	}

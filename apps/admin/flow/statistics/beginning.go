@@ -126,7 +126,7 @@ func parseBeginning(text string, today calendar.Date) (_ calendar.Date, problem 
 		date, ok = calendartext.ParsePastDate(text, today)
 	}
 	if !ok {
-		return date, phrase.T("figures.fault_begin_date")
+		return date, phrase.T(calendartext.ErrorKey(text, "figures.fault_begin_date"))
 	}
 	if today.AddDays(year).Before(date) {
 		return date, phrase.T("figures.fault_begin_far", "Date", calendartext.FormatDate(date))

@@ -81,7 +81,7 @@ func TestTheBeginningIsReadOrStaysInTheForm(t *testing.T) {
 		"jutro":      "2026-11-24",
 		"1.03.2027":  "2027-03-01",
 		"1.10.2062":  "1.10.2062 is over a year away. Check the year.",
-		"31.11.2026": "This date was not recognised. Enter it like 23.11.2026.",
+		"31.11.2026": "That month does not have so many days. Check the date.",
 		"":           "This date was not recognised. Enter it like 23.11.2026.",
 	} {
 		g := inSeptember(t)

@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
@@ -148,7 +149,8 @@ func (pb *pageBuilder) addWarning(t phrase.Text) { pb.Note(page.Warning, t).ID =
 func (pb *pageBuilder) addNotes() {
 	switch {
 	case pb.hasWrongDates:
-		pb.addWarning(phrase.T("figures.line_wrong_date"))
+		typed := pb.typedDates[fromID] + " - " + pb.typedDates[toID]
+		pb.addWarning(phrase.T(calendartext.ErrorKey(typed, "figures.line_wrong_date")))
 	case pb.failure != "":
 		pb.addWarning(phrase.T(pb.failure))
 	case pb.shown != nil && pb.gaps() != nil:

@@ -147,10 +147,10 @@ func (e *editor) parseContact() (booking.Contact, map[string]phrase.Text) {
 		c.Phone = e.s.FormatPhone(c.Phone)
 	}
 
-	if c.Mail != old.Mail {
-		c.Mail, ok = contact.ParseMail(c.Mail)
+	if typed := c.Mail; typed != old.Mail {
+		c.Mail, ok = contact.ParseMail(typed)
 		if !ok {
-			errs[MailID] = phrase.T("agenda.wrong_mail")
+			errs[MailID] = phrase.T("refusal." + contact.WrongMailCode(typed))
 		}
 	}
 

@@ -19,6 +19,7 @@ type timeQuery struct {
 	hasDay        bool
 	hasHour       bool
 	isToTheMinute bool // "14:00" means that time, and "14" any from then on
+	isPast        bool // it names a day before today, so no day suits it
 }
 
 // parseTimeQuery parses a typed time. If the text names no day, every day on or after from suits
@@ -26,6 +27,11 @@ type timeQuery struct {
 func parseTimeQuery(s session.Session, text string, from calendar.Date) timeQuery {
 	words := session.WithoutPrepositions(strings.ReplaceAll(text, ",", " "))
 	text = strings.Join(words, " ")
+
+	// A day of the last few weeks is a slip, and does not mean that day of next year.
+	if typed, ok := calendartext.ParseNearDateTime(text, s.Today()); ok && typed.Date.Before(s.Today()) {
+		return timeQuery{isPast: true}
+	}
 
 	// Try the whole text as a day first. If that fails, its last word may be an hour.
 	if days := parseDays(s, text, from); len(days) > 0 {

@@ -1,6 +1,10 @@
 package card_test
 
-import "testing"
+import (
+	"testing"
+
+	"okienko/internal/ui/diary/card"
+)
 
 func TestATimeIsTypedAsTheCallerSaysIt(t *testing.T) {
 	for text, when := range map[string]string{
@@ -18,4 +22,19 @@ func TestATimeThatIsNotUnderstoodIsNotCalledTaken(t *testing.T) {
 	h.begin("podatek", enter, "after Easter 10")
 	h.shows("not understood")
 	h.hides("is free", "A manager can")
+}
+
+func TestADateThatCannotBeUsedHasItsCauseNamed(t *testing.T) {
+	const passed, missing = "That day has passed", "does not have so many days"
+	for text, want := range map[string]string{
+		"20.11": passed, "20.11 10": passed, "25.11.2025": passed, "31.11": missing, "31.11 10": missing,
+	} {
+		h := newHost(t)
+		h.begin("podatek", enter, text, enter)
+		h.shows(want)
+		h.hides("not understood")
+		if field, _ := h.page().Block(card.WhenID); field.Value != text {
+			t.Errorf("got %q in the field, want %q", field.Value, text)
+		}
+	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
@@ -339,8 +340,10 @@ func (e *editor) whyNoTime() phrase.Text {
 	switch {
 	case !e.s.IsConnected:
 		return phrase.T("agenda.not_now")
+	case e.timeQuery().isPast:
+		return phrase.T("agenda.day_passed")
 	case len(e.timeQuery().days) == 0:
-		return phrase.T("agenda.time_not_understood")
+		return phrase.T(calendartext.ErrorKey(e.when.text, "agenda.time_not_understood"))
 	case len(e.when.free) > 0:
 		return phrase.T("bookingcard.choose_time")
 	}

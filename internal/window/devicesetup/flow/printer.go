@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"okienko/internal/text/hostport"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 )
@@ -233,8 +234,12 @@ func (m Model) onChoosePrinter(id string) (Model, []Intent) {
 		return m, []Intent{FindPrinters{Network: true}}
 	case id != nextID && id != testID && id != modelID:
 		return m, nil
-	case m.chosenPrinter() == "" || strings.ContainsAny(m.address(), " ,/"):
+	case m.chosenPrinter() == "":
 		return m.warn("settings.line_address"), nil
+	}
+
+	if _, problem := hostport.Parse(m.address()); m.address() != "" && !problem.Empty() {
+		return m.warn(problem.Key), nil
 	}
 
 	m = m.withPrinter(m.chosenPrinter()).savePrinter()

@@ -3,6 +3,7 @@ package flow_test
 import (
 	"testing"
 
+	"okienko/internal/ui/page"
 	"okienko/internal/window/devicesetup/flow"
 )
 
@@ -27,6 +28,17 @@ func TestASearchMarksThePrinterThatItDoesNotFind(t *testing.T) {
 		a.tell(pick(other.Config))
 		if next, _ := a.m.Page().Item("next"); next.Off {
 			t.Errorf("if %s, another printer cannot be chosen", name)
+		}
+	}
+}
+
+func TestAPrintersAddressThatCannotBeDialledStaysInTheForm(t *testing.T) {
+	for typed, want := range map[string]string{
+		"10.0.0.300": "address.bad_ip", "10.0.0": "address.bad_ip", "10.0.0,9": "address.characters", "10.0.0.9:91000": "address.bad_port",
+	} {
+		p := kioskAfter(t, flow.Config{}, page.Typed{ID: "address", Text: typed}, press("next")).m.Page()
+		if field, _ := p.Block("address"); field.Value != typed || p.Line.Text.Key != want {
+			t.Errorf("got %q with the message %q, want %q with %q", field.Value, p.Line.Text.Key, typed, want)
 		}
 	}
 }

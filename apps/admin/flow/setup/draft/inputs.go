@@ -58,7 +58,7 @@ func (d *Draft) RetryText(now time.Time, f forms.Field, text string) {
 func (d *Draft) noteInput(f forms.Field, text string, isValid bool) {
 	d.invalid = slices.DeleteFunc(slices.Clone(d.invalid), func(input InvalidInput) bool { return input.Field == f.ID })
 	if !isValid && f.ParseErrorKey != "" {
-		d.invalid = append(d.invalid, InvalidInput{Field: f.ID, Text: text, Error: f.ParseErrorKey})
+		d.invalid = append(d.invalid, InvalidInput{Field: f.ID, Text: text, Error: f.ErrorKey(text)})
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
@@ -197,4 +198,12 @@ func (o Option) Label(lang string) phrase.Text {
 		return phrase.Literal(o.Name.In(lang))
 	}
 	return o.Text
+}
+
+// ErrorKey returns the catalogue key of the error for a text that the field has refused.
+func (f Field) ErrorKey(text string) string {
+	if f.HasCalendar || f.Role == ServiceSeason {
+		return calendartext.ErrorKey(text, f.ParseErrorKey)
+	}
+	return f.ParseErrorKey
 }
