@@ -19,18 +19,19 @@ type Suggestion struct {
 // "brak ".
 const interruption = `(?i)(?:^|\PL)(?:przerw\pL* w (?:dostaw|dopływ)\pL*|brak\pL*|wyłącze\pL+|wstrzyman\pL+ dostaw\pL*|nie będzie|awari\pL+(?: sieci)?) `
 
-// outages lists the words that announce each kind of outage, such as "brak ciepłej wody". The first
-// match wins.
+// outages lists the words that announce each kind of outage, such as "brak ciepłej wody". Words that
+// also have other uses do not count: "zasilanie" may be of water, and "objazd" a round of waste collection.
 var outages = []struct {
 	topic signage.Topic
 	words *regexp.Regexp
 }{
 	{signage.Heating, regexp.MustCompile(interruption + `(?:ciepła|ciepłej wody|ciepłownicz)`)},
-	{signage.Water, regexp.MustCompile(interruption + `(?:dostaw\pL* )?(?:wody|wodociąg)|water (?:outage|supply will)|відключення води`)},
-	{signage.Power, regexp.MustCompile(interruption + `(?:dostaw\pL* )?(?:prądu|energii elektr|zasilania)|power (?:cut|outage)|відключення (?:світла|електро)`)},
+	{signage.Water, regexp.MustCompile(interruption + `(?:dostaw\pL* )?(?:wody|wodociąg|zasilania w wodę)|water (?:outage|supply will)|відключення води`)},
+	{signage.Power, regexp.MustCompile(interruption + `(?:dostaw\pL* )?(?:prądu|energii elektr|zasilania (?:w )?(?:energi\pL+ )?elektr)|power (?:cut|outage)|відключення (?:світла|електро)`)},
 	{signage.Gas, regexp.MustCompile(interruption + `(?:dostaw\pL* )?gaz(?:u|ow)`)},
-	{signage.Road, regexp.MustCompile(`(?i)utrudnie\pL+ (?:w ruchu|drogow)|zamknię\pL+ (?:\pL+ ){0,2}(?:ul\.|ulic|dr[oó]g|most|przejazd|odcin)|` +
-		`(?:zamknię|wyłączon)\pL+ (?:dla|z) ruchu|(?:^|\PL)objazd(?:y|em)?(?:\PL|$)|czasow\pL+ (?:zmian\pL+ )?organizacj\pL+ ruchu|road clos`)},
+	{signage.Road, regexp.MustCompile(`(?i)utrudnie\pL+ (?:w ruchu|drogow)|zamknię\pL+ (?:(?:będ|zosta|jest|częś|fragment|skrzyżowani|jezdni|całkowici|czasow)\pL* ){0,2}(?:ul\.|ulic|dr[oó]g|most|przejazd|odcin)|` +
+		`(?:zamknię|wyłączon)\pL+ (?:dla|z) ruchu|czasow\pL+ (?:zmian\pL+ )?organizacj\pL+ ruchu|road clos|` +
+		`(?:^|\PL)objazd(?:y|em)?:? (?:ul\.|ulic|drog|dla (?:pojazd|samochod|kierowc))|wyznacz\pL+ objazd`)},
 }
 
 const (
@@ -97,12 +98,17 @@ func SuggestKind(text string) Suggestion {
 		return Suggestion{Kind: signage.Warnings, Level: level}
 	}
 
+	var found Suggestion
 	for _, o := range outages {
-		if o.words.MatchString(opening) {
-			return Suggestion{Kind: signage.Outage, Topic: o.topic}
+		switch {
+		case !o.words.MatchString(opening):
+		case found.Kind == "":
+			found = Suggestion{Kind: signage.Outage, Topic: o.topic}
+		default: // either topic may be only the cause of the other, so the slide gets the neutral sign
+			found.Topic = signage.OtherTopic
 		}
 	}
-	return Suggestion{}
+	return found
 }
 
 // WarningLevel returns the highest level that a warning names.
