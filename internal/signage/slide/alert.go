@@ -130,7 +130,10 @@ func alertSign(a signage.Alert) pictogram {
 	if a.AllClear {
 		return checkSign
 	}
-	return levelSign(a.Level)
+	if a.Level == signage.Advice {
+		return infoSign
+	}
+	return warningSign
 }
 
 // alertEnd returns the footer's text, which says until when an alert applies in the languages of

@@ -82,7 +82,7 @@ func TestWhatIsCancelledKeepsItsDateAndDoesNotCountDown(t *testing.T) {
 			t.Errorf("got %q if cancelled and %q if not, want %q only in the second", got, usually, inviting)
 		}
 	}
-	if !strings.Contains(got, "Bieg Sylwestrowy Czwartek, 31 grudnia, 11:00") || strings.Contains(usually, "ODWOŁANE") {
+	if !strings.Contains(got, "31 grudnia Bieg Sylwestrowy Czwartek, 11:00") || strings.Contains(usually, "ODWOŁANE") {
 		t.Errorf("got %q if cancelled and %q if not, want title, date and band in the first", got, usually)
 	}
 }

@@ -20,6 +20,7 @@
 //   - text*.go measure and wrap text.
 //   - pager*.go divide long content into pages.
 //   - finish.go improves the look of a page as far as it has room.
+//   - mosaic.go decorates the room that a message leaves empty.
 //   - paint*.go turn elements into pixels. palette*.go and styles.go choose colours and styles.
 //   - check*.go report what would be illegible or cut off on a screen.
 //   - Each kind of content has its template in the files with its name: air_quality.go, alert*.go,

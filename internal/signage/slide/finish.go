@@ -11,18 +11,19 @@ type finish int
 const (
 	plain         finish = iota
 	withDesign           // a message has a head and a body, and a poster's text has a headline
-	withBoldTimes        // days and hours are bold, and no line ends inside one
+	withBoldTimes        // days and hours are bold, and no line ends inside one or after a preposition
 	withSentences        // each sentence begins a line
 )
 
-// takesFinish reports whether a kind's text is a message that an editor has written.
+// takesFinish reports whether a kind's text is a message in running prose.
 func takesFinish(k signage.Kind) bool {
-	return textSpansPages(k) || k == signage.Countdown || k == signage.Picture
+	return textSpansPages(k) || k == signage.Countdown || k == signage.Picture || k == signage.Warnings
 }
 
 // finished returns a plain page laid out again with the highest finish that it has room for.
 func (p *page) finished() *page {
-	if !takesFinish(p.Content.Kind) || p.text()+p.Content.Streets == "" || p.isCrowded() {
+	hasWords := p.text()+p.Content.Streets != "" || len(p.Content.Data.Warnings) > 0
+	if !takesFinish(p.Content.Kind) || !hasWords || p.isCrowded() {
 		return p
 	}
 
@@ -42,8 +43,8 @@ func (p *page) finished() *page {
 // mayReplace reports whether a finished page gives up little enough of what the plain page has.
 func (p *page) mayReplace(plain *page) bool {
 	const (
-		minStepShare    = 0.9  // of a step that is small already
-		minPictureShare = 0.85 // of the picture's area
+		minStepShare    = 0.9 // of a step that is small already
+		minPictureShare = 0.7 // of the picture's area
 	)
 
 	minStep := min(minStepShare*plain.step, spaciousStep(p.params.Screen.Panel))
@@ -53,7 +54,7 @@ func (p *page) mayReplace(plain *page) bool {
 
 	keepsType := !p.isCrowded() && p.step >= roundingTolerance*minStep
 	keepsWords := p.cutLines() <= plain.cutLines()
-	keepsDate := p.hasDateBlock || !plain.hasDateBlock
+	keepsDate := p.dateBlock != noDateBlock || plain.dateBlock == noDateBlock
 	keepsPicture := p.pictureElement().area() >= minPictureShare*plain.pictureElement().area()
 	return keepsType && keepsWords && keepsDate && keepsPicture
 }

@@ -1,6 +1,7 @@
 package slide
 
 import (
+	"cmp"
 	"image"
 	"image/color"
 	"image/draw"
@@ -63,11 +64,35 @@ func TestNoLineEndsInsideADayOrAnHour(t *testing.T) {
 	}
 }
 
+func TestNoLineEndsAfterAPrepositionOrBeforeAHouseNumber(t *testing.T) {
+	const text = "Opłaty za odpady można wnosić na poczcie przy ul. Kolejowej 12, a dla firm od 18 do 29 stycznia po południu"
+	for ems := 9.0; ems < 40; ems += 0.5 {
+		lines := strings.ReplaceAll(strings.Join(finishedLines(text, ems), "|"), "*", "")
+		for _, whole := range []string{"za odpady", "na poczcie", "Kolejowej 12", "dla firm", "od 18 do 29"} {
+			if !strings.Contains(lines, whole) {
+				t.Errorf("%v ems: got the lines %q, want %q in one", ems, lines, whole)
+			}
+		}
+	}
+
+	s := meeting(meetingSentence)
+	s.content.Title = polish("Termin opłaty za odpady")
+	for name, on := range usual {
+		for _, e := range pagesOf(s, on)[0].elements {
+			if strings.HasSuffix(" "+e.text, " za") {
+				t.Errorf("%s: the headline has the line %q", name, e.text)
+			}
+		}
+	}
+}
+
 func TestEachSentenceBeginsALine(t *testing.T) {
 	for _, want := range []string{
 		"Kasa jest zamknięta.|Zapłać kartą!|Dziękujemy.",
 		"Prace potrwają kilka dni.|Przepraszamy.",
 		"W dniu 5 maja 2027 r. Urząd Gminy będzie nieczynny.",
+		"Zapisy przy ul. Kolejowej 12.|Koszt to 45 złotych.",
+		"Rusza 12. Festiwal Piosenki.",
 		"Zbiórka przy ul. Polnej i al. kard. Wyszyńskiego.",
 		"Wykład ma prof. J. Nowak z woj. Mazowieckiego.",
 		"Akcja „Stop! Zwolnij” trwa (Uwaga! Zmiana sali).|Zapraszamy.",
@@ -120,7 +145,8 @@ func TestTheTextOfAMessageHasItsContrastOnTheFieldAndOnThePaper(t *testing.T) {
 				for _, e := range lines {
 					ground := backdrop.RGBAAt(int(e.right())-1, int(e.y+e.h/2))
 					grounds[ground] = true
-					if contrastOf(ground, e.colour) < minContrast || e.bold != nil && contrastOf(ground, e.boldColour) < minContrast {
+					boldGround := cmp.Or(e.boldGround, ground)
+					if contrastOf(ground, e.colour) < minContrast || e.bold != nil && contrastOf(boldGround, e.boldColour) < minContrast {
 						t.Errorf("%s: %q has too little contrast on %v", name, e.text, ground)
 					}
 				}
@@ -146,6 +172,27 @@ func TestAShortNoticeHasAHeadlineOfTwiceItsText(t *testing.T) {
 	}
 }
 
+func TestNoTextStandsOnTheMosaic(t *testing.T) {
+	for name, on := range usual {
+		figures := 0
+		for _, s := range append(ordinaryPosts(), meeting(meetingSentence), posterWith("Dożynki gminne. Niedziela 30 sierpnia.")) {
+			p := pagesOf(s, on)[0]
+			for _, figure := range p.elements {
+				if figure.outlines == nil {
+					continue
+				}
+				figures++
+				if slices.ContainsFunc(p.elements, func(e element) bool { return ink(e).overlaps(figure.rect) }) {
+					t.Errorf("%s: some of %q stands on a figure at %v", name, said(p), figure.rect)
+				}
+			}
+		}
+		if figures < 20 {
+			t.Errorf("%s: got %d figures, want mosaics", name, figures)
+		}
+	}
+}
+
 func posterWith(text string) sample {
 	c := signage.Content{Kind: signage.Picture, Title: polish("plakat.jpg"), Untitled: true, Text: polish(text), Media: media("tall")}
 	return sample{unit: "purple", content: c}
@@ -156,6 +203,7 @@ func TestAPostersTextStandsBesideItInLargeType(t *testing.T) {
 		"Dożynki gminne. Niedziela 30 sierpnia. Boisko w Łazach.": "Dożynki gminne",
 		"Dożynki gminne\n30 sierpnia, boisko":                     "Dożynki gminne",
 		"Dożynki gminne, 30 sierpnia o 14:00, boisko":             "Dożynki gminne",
+		"Dożynki gminne w niedzielę 30 sierpnia, boisko":          "Dożynki gminne",
 		"Zapraszamy 30 sierpnia na dożynki, na boisko.":           "",
 	} {
 		p := pagesOf(posterWith(text), landscape)[0]

@@ -33,11 +33,6 @@ func (r rect) overlaps(o rect) bool {
 	return r.x < o.right() && o.x < r.right() && r.y < o.bottom() && o.y < r.bottom()
 }
 
-// distanceTo returns the distance from the nearest point of r to a point.
-func (r rect) distanceTo(p point) float64 {
-	return math.Hypot(max(r.x-p.x, 0, p.x-r.right()), max(r.y-p.y, 0, p.y-r.bottom()))
-}
-
 // within returns r moved by as little as brings it into o.
 func (r rect) within(o rect) rect {
 	r.x = max(o.x, min(r.x, o.right()-r.w))
@@ -71,6 +66,7 @@ type element struct {
 
 	bold       []timescan.Span // the parts of a regular text that are bold
 	boldColour color.RGBA
+	boldGround color.RGBA // if set, the colour of a patch behind each bold part
 
 	headline bool
 	small    bool // small print, which need not be legible from the farthest seat

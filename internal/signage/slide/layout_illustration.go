@@ -17,13 +17,14 @@ import (
 type pictureShare struct {
 	minShare, maxShare float64 // of the width or the height
 	maxLoss            float64 // how much of its largest area it gives up for larger words
+	align              float64 // of the words in their area
 }
 
 var (
-	withMessage = pictureShare{minShare: 0.36, maxShare: 0.56, maxLoss: 0.18} // the words matter most
-	withLabel   = pictureShare{minShare: 0.4, maxShare: 0.92, maxLoss: 0.06}  // the picture matters most
+	withMessage = pictureShare{minShare: 0.36, maxShare: 0.56, maxLoss: 0.18, align: optical} // the words matter most
+	withLabel   = pictureShare{minShare: 0.4, maxShare: 0.92, maxLoss: 0.06, align: optical}  // the picture matters most
 
-	besidePoster = pictureShare{minShare: 0.4, maxShare: 0.62, maxLoss: 0.06} // the column of words must hold a whole date
+	besidePoster = pictureShare{minShare: 0.4, maxShare: 0.59, maxLoss: 0.06, align: belowMosaic} // the column of words must hold a whole date
 )
 
 // arrangement is a division of the free area.
@@ -45,7 +46,7 @@ func (p *page) illustrate(m signage.Media, words block, share pictureShare) {
 	}
 
 	p.setPicture(m, a.picture)
-	p.setAroundCode(words, a.words, 1.2, optical)
+	p.setAroundCode(words, a.words, 1.2, share.align)
 }
 
 // arrange returns the arrangement with the largest picture in which the words fit at a step. If

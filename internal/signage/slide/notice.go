@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"okienko/internal/text/i18n"
+	"okienko/internal/text/periodtext"
 	"okienko/internal/text/phrase"
 )
 
@@ -84,11 +85,18 @@ func (p *page) wholeHeadline(steps float64, c color.RGBA) block {
 		maxReducedSteps = 1.6
 	)
 
-	headline := bold(steps, c).asHeadline().text(p.title())
+	headline := p.headlineStyle(steps, c).text(p.title())
 	if utf8.RuneCountInString(p.title()) > long || p.isDivided() && p.isTooTallToRepeat(headline) {
-		return bold(min(steps, maxReducedSteps), c).asHeadline().text(p.title())
+		return p.headlineStyle(min(steps, maxReducedSteps), c).text(p.title())
 	}
 	return headline
+}
+
+// headlineStyle returns the style of a message's headline.
+func (p *page) headlineStyle(steps float64, c color.RGBA) style {
+	t := bold(steps, c).asHeadline()
+	t.tiesPhrases = p.finish >= withBoldTimes
+	return t
 }
 
 // hasReminder reports whether a later page of a text has only a reminder of its headline.
@@ -112,13 +120,19 @@ func (p *page) isTooTallToRepeat(headline block) bool {
 	return laid.height > maxShare*p.sheet.h
 }
 
+// whenAndWhere returns the place, and as much of the date as its block does not show.
 func (p *page) whenAndWhere() block {
 	t := bold(1, p.accent)
-	place := placeSign.labelled(t, p.Content.Place)
-	if p.hasDateStrip {
-		return place
+	sign, when := calendarSign, p.period(p.Content)
+	switch weekday, hours, isSimple := p.besidesDays(); {
+	case p.dateBlock == dateOnStrip:
+		when = ""
+	case p.dateBlock == dateOnTile:
+		sign, when = clockSign, hours
+	case p.dateBlock == dateOnLeaf && isSimple:
+		when = periodtext.Join(", ", weekday, hours)
 	}
-	return stack(0.25, calendarSign.labelled(t, capitalize(p.period(p.Content))), place)
+	return stack(0.25, sign.labelled(t, capitalize(when)), placeSign.labelled(t, p.Content.Place))
 }
 
 // setMessage sets a message with the content's picture, if it has one.
@@ -152,7 +166,7 @@ func (p *page) accented(message block) block {
 	)
 
 	return func(width float64, s sizes) (out box) {
-		if message != nil && s.step > tightScale*p.usualSize && !p.hasDateStrip {
+		if message != nil && s.step > tightScale*p.usualSize && p.dateBlock != dateOnStrip {
 			dash := filled(rect{0, 0, min(width, dashWidth*s.step), dashHeight * s.step}, p.highlight().background, s.step)
 			out = box{height: dashRoom * s.step, elements: []element{dash}}
 		}

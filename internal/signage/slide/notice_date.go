@@ -17,6 +17,31 @@ import (
 // Lengths in this layout are in steps, a unit that shrinks until the content fits the page. A bare
 // number is a font size in bold and light, and spacing in stack and padded.
 
+// dateBlock is where a notice's date stands out. The notice's words do not repeat what it shows.
+type dateBlock int
+
+const (
+	noDateBlock dateBlock = iota
+	dateOnLeaf            // the days
+	dateOnTile            // the days and the weekday, in a large head
+	dateOnStrip           // the whole date
+	dateInHead            // the whole date, below a large headline
+)
+
+// besidesDays returns what a notice's date says besides its day, or its first and last day. isSimple
+// is false if there is no date, or if the days cannot be taken out of it, as when each has its own hour.
+func (p *page) besidesDays() (weekday, hours string, isSimple bool) {
+	days := periodtext.PartsOf(p.Content, p.params.Zone)
+	switch {
+	case days.First.IsZero(), p.needsYear(days.First), p.Content.Timing.AsTyped != "":
+		return "", "", false
+	case days.IsOneDay():
+		return p.weekday(days.First), days.Hours(), true
+	}
+	isWholeDays := days.Begins == "" && days.Ends == "" && days.Ending != signage.FurtherNotice
+	return "", days.DailyHours(p.lang), isWholeDays && !days.Last.IsZero() && !p.needsYear(days.Last)
+}
+
 // setDate sets the date's block where the notice's picture would be, and leaves the rest free. It
 // tries a large leaf, then a narrow leaf or else a strip. If it sets nothing, the date appears only
 // among the notice's words.
@@ -29,7 +54,7 @@ func (p *page) setDate(headline block) {
 		return
 	}
 
-	message := p.noticeUnder(headline)
+	message := p.noticeWith(dateOnLeaf, headline)
 	if days.IsOneDay() && !p.isDivided() && p.setLargeLeaf(message, days.First) {
 		return
 	}
@@ -38,6 +63,13 @@ func (p *page) setDate(headline block) {
 	} else if p.isSpacious() {
 		p.setDateStrip(headline)
 	}
+}
+
+// noticeWith returns the words that a notice would have with a block for its date.
+func (p *page) noticeWith(b dateBlock, headline block) block {
+	other := *p
+	other.dateBlock = b
+	return other.noticeUnder(headline)
 }
 
 // setLargeLeaf sets the leaf of a short notice, and reports whether there was room for it.
@@ -102,15 +134,13 @@ func (p *page) setDateStrip(headline block) {
 	}
 
 	strip, rest := p.free.splitTop(math.Round(laid.height))
-	p.hasDateStrip = true // so that the message is measured without its date
-	if !p.leavesRoomFor(p.noticeUnder(headline), rest) {
-		p.hasDateStrip = false
+	if !p.leavesRoomFor(p.noticeWith(dateOnStrip, headline), rest) {
 		return
 	}
 	p.add(filled(strip, c.background, 0))
 	p.put(laid, strip.x+p.margin(), strip.y)
 	p.free = rest
-	p.hasDateBlock = true
+	p.dateBlock = dateOnStrip
 }
 
 // leavesRoomFor reports whether a message fits in what a date's block leaves free. While the pager
@@ -172,6 +202,6 @@ func (p *page) setLeaf(date block, leaf, rest rect) bool {
 	p.add(filled(leaf, p.leafColours().background, 0))
 	p.put(laid, area.x, area.y+(area.h-laid.height)*optical)
 	p.free = rest
-	p.hasDateBlock = true
+	p.dateBlock = dateOnLeaf
 	return true
 }

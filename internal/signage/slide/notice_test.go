@@ -93,7 +93,7 @@ func TestTheDateComesBeforeALongTextAndAfterAShortOne(t *testing.T) {
 		s := meeting(strings.Repeat(meetingSentence, sentences))
 		s.content.Style = signage.Light // in the coloured style, the date is always in the head
 		p := pagesOf(s, landscape)[0]
-		date, text := lineBeginning(p, "Wtorek, 22"), lineBeginning(p, "Mieszkańcy")
+		date, text := lineBeginning(p, "Wtorek"), lineBeginning(p, "Mieszkańcy")
 		if isFirst := date.y < text.y; date.text == "" || isFirst != wantFirst {
 			t.Errorf("with %d sentences the page says %s, want the date first: %v", sentences, said(p), wantFirst)
 		}
@@ -174,5 +174,48 @@ func TestTheHeadlineOfANoticeOfFewPagesStandsOut(t *testing.T) {
 		if text := lineBeginning(p, "Sołtys"); len(pages) > 4 || p.titleSize() < 1.7*text.size {
 			t.Errorf("%d lines take %d pages, with a headline of %.0f pixels above text of %.0f", lines, len(pages), p.titleSize(), text.size)
 		}
+	}
+}
+
+func TestANoticeShowsEachPartOfItsDateOnce(t *testing.T) {
+	for name, on := range usual {
+		for _, style := range []signage.Style{signage.Coloured, signage.Light} {
+			for _, sentences := range []int{1, 14} {
+				s := meeting(strings.Repeat(meetingSentence, sentences))
+				s.content.Style = style
+				got := said(pagesOf(s, on)[0])
+				for _, part := range []string{"Wtorek", "22", "grudnia", "18:00"} {
+					if strings.Count(got, part) != 1 {
+						t.Errorf("%s, style %q: the page says %s, want %q once", name, style, got, part)
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestADateThatIsMoreThanItsDaysIsShownWhole(t *testing.T) {
+	for want, change := range map[string]func(*signage.Content){
+		"Od 22 grudnia, 18:00 do 28 grudnia, 20:00": func(c *signage.Content) { c.Until = at(28, 20, 0) },
+		"Od 22 grudnia, 18:00 do odwołania":         func(c *signage.Content) { c.Timing.Ending = signage.FurtherNotice },
+		"22 grudnia 2027, 18:00":                    func(c *signage.Content) { c.At = at(22+365, 18, 0) },
+	} {
+		for _, sentences := range []int{1, 14} {
+			s := meeting(strings.Repeat(meetingSentence, sentences))
+			change(&s.content)
+			if p := pagesOf(s, landscape)[0]; !saysAll(p, want) {
+				t.Errorf("the page says %s, want %q", said(p), want)
+			}
+		}
+	}
+}
+
+func TestAShortDatedNoticeHasOnePageBesideTheQueue(t *testing.T) {
+	s := meeting("Na najmłodszych czytelników czekają zajęcia plastyczne i wspólne czytanie bajek. Mogą w nich wziąć udział dzieci " +
+		"powyżej 6 roku życia. Zapisy przyjmuje oddział dla dzieci i młodzieży przy ul. Polnej 12. Wstęp jest wolny.")
+	s.content.Title = polish("Warsztaty dla dzieci")
+	s.content.At = at(22, 0, 0)
+	if pages := pagesOf(s, usual["beside"]); len(pages) != 1 {
+		t.Errorf("got %d pages, of which the first says %s, want one", len(pages), said(pages[0]))
 	}
 }

@@ -84,13 +84,17 @@ func (p *page) outage() {
 
 // outageParts returns an outage as a head in the colours of its topic, and a body.
 func (p *page) outageParts(sign pictogram, c colourPair, period string, details block) twoParts {
+	ink := c.foreground // of the sign, which stands on white
+	if ink == white {
+		ink = c.background
+	}
 	return twoParts{
-		badge:       piece{sign.in(c.foreground), steps(3.2)},
-		head:        stack(0.3, bold(2.1, c.foreground).asHeadline().text(p.title()), clockSign.labelled(bold(1.05, c.foreground), period)),
-		body:        details,
-		fieldColour: c.background,
-		ringColour:  white,
-		paperColour: p.background,
+		badge:        piece{sign.onDisc(colourPair{white, ink}), steps(4.2)},
+		head:         stack(0.3, p.headlineStyle(2.1, c.foreground).text(p.title()), clockSign.labelled(bold(1.05, c.foreground), period)),
+		body:         details,
+		fieldColour:  c.background,
+		mosaicColour: white,
+		paperColour:  p.background,
 	}
 }
 

@@ -47,8 +47,7 @@ type page struct {
 
 	finish finish // see finish.go
 
-	hasDateBlock bool // a notice's date stands on a leaf or a strip, or in a large head
-	hasDateStrip bool // it is a strip at the top, and the date is not repeated among the words
+	dateBlock dateBlock // where a notice's date stands out
 
 	codeGrowth float64 // pixels added to each module of the QR code
 

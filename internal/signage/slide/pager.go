@@ -227,8 +227,8 @@ func (g pager) leavesPictureSmall(m signage.Media) bool {
 }
 
 // paging chooses how to divide the slide. After maps and notices with a picture, which are special,
-// it prefers in this order: spacious pages of text in large type, a single page, a table with its
-// tall rows split, a table divided by columns, and evenly filled pages.
+// it prefers in this order: one page of text with a large headline, spacious pages of text, a single
+// tight page, a table with its tall rows split, a table divided by columns, and evenly filled pages.
 func (g pager) paging() paging {
 	c := g.cut(0, 1).Content
 	if c.Kind == signage.Map {
@@ -245,6 +245,9 @@ func (g pager) paging() paging {
 		return paging{ends: []int{g.parts}}
 	}
 
+	if g.suitsOnePage() {
+		return paging{ends: []int{g.parts}}
+	}
 	if spacious, ok := g.spaciousPaging(); ok {
 		return spacious
 	}

@@ -19,6 +19,28 @@ func (p *page) isSpacious() bool {
 	return p.TypeSize == 0 || p.TypeSize >= roundingTolerance*spaciousStep(p.params.Screen.Panel)
 }
 
+// suitsOnePage reports whether a whole text, once its page is finished, has a headline that stands
+// out, words of a good size and a block for its date. Two pages would then be half empty.
+func (g pager) suitsOnePage() bool {
+	const minTitle = 1.5 // usual text sizes
+
+	s := g.cut(0, g.parts)
+	if !textSpansPages(s.Content.Kind) && !isOneWarning(s.Content) {
+		return false
+	}
+
+	g.maxParts += g.maxParts / 3 // a few more words than usual are better than a second page
+	if !g.fits(0, g.parts) {
+		return false
+	}
+
+	s.Page, s.Pages = 1, 1
+	p := compose(s, g.params)
+	goodSize := min(p.usualSize, spaciousStep(g.params.Screen.Panel))
+	lacksDate := s.Content.Kind == signage.Notice && s.Content.At != 0 && p.dateBlock == noDateBlock
+	return p.titleSize() >= minTitle*p.usualSize && p.smallest() >= roundingTolerance*goodSize && !lacksDate
+}
+
 // spaciousPaging divides a text into spacious pages. It returns false for other content, and if
 // the pages would be too many or would hold only a few words each.
 func (g pager) spaciousPaging() (paging, bool) {

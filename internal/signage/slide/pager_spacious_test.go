@@ -129,8 +129,8 @@ func TestAnOrdinaryPostKeepsItsHeadlineAndItsDate(t *testing.T) {
 				t.Errorf("%s, %s: the headline is %.2f times the usual text, want at least 1.4", name, s.name, got)
 			}
 			for _, p := range pages {
-				if p.hasDateBlock != (s.content.At != 0) {
-					t.Errorf("%s, %s, page %d: has a block for the date: %t", name, s.name, p.Page, p.hasDateBlock)
+				if hasBlock := p.dateBlock != noDateBlock; hasBlock != (s.content.At != 0) {
+					t.Errorf("%s, %s, page %d: has a block for the date: %t", name, s.name, p.Page, hasBlock)
 				}
 				if wrong := disorder(p) + tooSmall(p); wrong != "" {
 					t.Errorf("%s, %s, page %d: %s", name, s.name, p.Page, wrong)

@@ -110,12 +110,29 @@ func (t *painter) mask(r image.Rectangle) *image.Alpha {
 	return m
 }
 
+// drawMask paints an opaque colour through a mask. Unlike draw.DrawMask, it blends only the pixels
+// on an edge, which saves about a tenth of the time of a slide with large type and shapes.
 func (t *painter) drawMask(m *image.Alpha, at image.Point, c color.RGBA) {
-	draw.DrawMask(t.to, m.Rect.Add(at), image.NewUniform(c), image.Point{}, m, m.Rect.Min, draw.Over)
+	r := m.Rect.Add(at).Intersect(t.to.Rect)
+	for y := r.Min.Y; y < r.Max.Y; y++ {
+		row := t.to.Pix[t.to.PixOffset(r.Min.X, y):]
+		for x, alpha := range m.Pix[m.PixOffset(r.Min.X-at.X, y-at.Y):][:r.Dx()] {
+			if alpha == 0 {
+				continue
+			}
+			pixel, ink := row[4*x:4*x+3], c
+			if alpha < math.MaxUint8 {
+				ink = mixed(color.RGBA{R: pixel[0], G: pixel[1], B: pixel[2]}, c, float64(alpha)/math.MaxUint8)
+			}
+			pixel[0], pixel[1], pixel[2] = ink.R, ink.G, ink.B
+		}
+	}
 }
 
 // text paints a line of text, with kerning, at quarter-pixel positions.
 func (t *painter) text(e element) {
+	const patchOverhang, patchGap, patchRadius = 0.1, 0.03, 0.18 // ems
+
 	type placed struct {
 		face   face
 		colour color.RGBA
@@ -124,10 +141,12 @@ func (t *painter) text(e element) {
 	}
 
 	var line []placed
+	patches := make([]struct{ from, to float64 }, len(e.bold))
 	width := 0.0
 	for at, r := range e.text {
 		f, colour := e.face, e.colour
-		if slices.ContainsFunc(e.bold, func(s timescan.Span) bool { return s.From <= at && at < s.To }) {
+		part := slices.IndexFunc(e.bold, func(s timescan.Span) bool { return s.From <= at && at < s.To })
+		if part >= 0 {
 			f, colour = semiBold(), e.boldColour
 		}
 
@@ -137,12 +156,26 @@ func (t *painter) text(e element) {
 			width += min(0, float64(kern)/fontUnits/typeset.Em) * e.size // never wider than it was measured
 		}
 		line = append(line, placed{f, colour, index, width})
+		if part >= 0 && at == e.bold[part].From {
+			patches[part].from = width
+		}
 		width += advance * e.size
+		if part >= 0 {
+			patches[part].to = width
+		}
+	}
+
+	left := e.x + (e.w-width)*e.align
+	if e.boldGround.A != 0 {
+		for _, patch := range patches {
+			area := rect{left + patch.from, e.y, patch.to - patch.from, e.h}
+			t.rectangle(filled(area.inset(-patchOverhang*e.size, patchGap*e.size), e.boldGround, patchRadius*e.size))
+		}
 	}
 
 	baseline := int(math.Round(e.y + (e.h+fonts.CapHeight*e.size)/2))
 	for _, g := range line {
-		quarters := int((e.x + (e.w-width)*e.align + g.x) * quartersPerPixel)
+		quarters := int((left + g.x) * quartersPerPixel)
 		t.drawMask(t.letter(letter{g.face, g.index, e.size, quarters % quartersPerPixel}), image.Pt(quarters/quartersPerPixel, baseline), g.colour)
 	}
 }

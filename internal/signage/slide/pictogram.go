@@ -60,6 +60,17 @@ func (g pictogram) in(c color.RGBA) block {
 	}
 }
 
+// onDisc returns the pictogram on a disc as wide as its block.
+func (g pictogram) onDisc(c colourPair) block {
+	const share = 0.64 // of the disc's width
+	sign := g.in(c.foreground)
+	return func(width float64, s sizes) box {
+		out := box{width, []element{shape(c.background, arc(point{width / 2, width / 2}, width/2, 0, 360))}}
+		out.put(sign(share*width, s), (1-share)*width/2, (1-share)*width/2)
+		return out
+	}
+}
+
 func (g pictogram) scaled(k float64) pictogram {
 	lines := make(pictogram, len(g))
 	for i, line := range g {

@@ -121,7 +121,8 @@ func (p *page) slide() {
 	isWholeMap := c.Kind == signage.Map && p.Pages <= 1
 	isOutagePicture := c.Kind == signage.Outage && len(c.Media) > 0
 	isForPicture := isPictureKind(c.Kind) || isWholeMap || isOutagePicture
-	if isForPicture && p.link() == "" && p.Variant != signage.Easy {
+	isDesignedPoster := p.finish >= withDesign && isPosterWithText(p.Slide)
+	if isForPicture && !isDesignedPoster && p.link() == "" && p.Variant != signage.Easy {
 		// The page is tried again without its footer, which is dropped if it crowds the words or shrinks the picture.
 		template(&bare)
 		hasLargerPicture := bare.pictureElement().area() > minPictureGain*p.pictureElement().area()

@@ -2,12 +2,14 @@ package slide
 
 import (
 	"image/color"
+	"math"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"okienko/internal/text/timescan"
+	"okienko/internal/text/typeset"
 )
 
 // minHeadlineScale is the least ratio of a headline's size to the size of ordinary text.
@@ -28,9 +30,13 @@ type style struct {
 	headline bool
 	maxSize  float64 // if not 0, the pixels beyond which a headline grows only to stay larger than the rest
 
-	paragraphGap measure // if not nil, the least space between paragraphs
+	paragraphGap measure    // if not nil, the least space between paragraphs
+	ruleColour   color.RGBA // if set, paragraphs in large type stand further apart, with a thin line between them
+	minRuledStep float64    // at this step and below, the room for those lines is saved
 
 	timeColour      color.RGBA // if set, days and hours are bold and in this colour
+	timeGround      color.RGBA // if set, they stand on a patch of this colour
+	tiesPhrases     bool       // see readsTogether; a timeColour implies it
 	breaksSentences bool       // each sentence begins a paragraph
 }
 
@@ -173,6 +179,9 @@ func (t style) runsOf(line string) []run {
 	if t.timeColour.A != 0 {
 		return t.face.paragraphWithTimes(line)
 	}
+	if t.tiesPhrases {
+		return t.face.runs(typeset.TiedWords(line, readsTogether), tiedWords, false /* areBold */)
+	}
 	return t.face.paragraph(line)
 }
 
@@ -214,7 +223,7 @@ func (t style) paragraphs(all [][]run, width, size float64, s sizes) (out box) {
 			continue
 		}
 		if slices.Contains(spaced, i) {
-			out.height += t.paragraphGap(s)
+			out.put(t.betweenParagraphs(width, s), 0, out.height)
 		}
 
 		text := lineText(line)
@@ -241,6 +250,18 @@ func (t style) paragraphs(all [][]run, width, size float64, s sizes) (out box) {
 	return out
 }
 
+// betweenParagraphs returns the space between two paragraphs, with its line if it has one.
+func (t style) betweenParagraphs(width float64, s sizes) box {
+	const ruledGaps, thickness = 1.8, 0.04 // usual gaps, and ems
+
+	gap := t.paragraphGap(s)
+	if t.ruleColour.A == 0 || s.step <= t.minRuledStep {
+		return box{height: gap}
+	}
+	line := rect{0, ruledGaps * gap / 2, width, math.Round(thickness * t.size(s))}
+	return box{ruledGaps * gap, []element{filled(line, t.ruleColour, 0)}}
+}
+
 // embolden marks the bold runs of a line in its element, which is aligned at the start, and widens
 // the element for them.
 func (t style) embolden(e *element, line []run) {
@@ -249,8 +270,12 @@ func (t style) embolden(e *element, line []run) {
 	for _, r := range slices.Backward(line) {
 		from := max(0, to-len(r.text))
 		if r.isBold {
-			e.bold = append(e.bold, timescan.Span{From: from, To: to})
-			e.boldColour = t.timeColour
+			if last := len(e.bold) - 1; last >= 0 && e.bold[last].From <= to+1 { // neighbours share a patch
+				e.bold[last].From = from
+			} else {
+				e.bold = append(e.bold, timescan.Span{From: from, To: to})
+			}
+			e.boldColour, e.boldGround = t.timeColour, t.timeGround
 			e.w += (r.width - t.face.width(r.text)) * e.size
 		}
 		to = from

@@ -24,6 +24,11 @@ var (
 		вул. ст. тел. каб. st. no. nie не not`)
 	beforeTime = setOf("od do від до at by") // these stay with a following number
 
+	// prepositions holds the short words that look lost at the end of a line.
+	prepositions = setOf("na za do od po we ze ku dla nad pod bez przy oraz на за до від по із для при at in of for")
+
+	streetKinds = setOf("ul. al. pl. os. вул.")
+
 	// afterNumber holds the words that stay with a preceding number, besides those in lower case.
 	afterNumber = setOf("% January February March April May June July August September October November December")
 )
@@ -55,6 +60,16 @@ func keepsTogether(word, next string) bool {
 	isDoNot := word == "do" && bare == "not"
 	return isOneLetter || beforeAnything[word] || isDoNot || beforeTime[word] && unicode.IsDigit(initial)
 }
+
+// readsTogether is like keepsTogether, for a page with room to spare. A short preposition also stays
+// with its word, and a name with its number, as in "Kolejowa 12".
+func readsTogether(word, next string) bool {
+	last, _ := utf8.DecodeLastRuneInString(word)
+	isName := beginsInUpperCase(word) && unicode.IsLetter(last)
+	return keepsTogether(word, next) || prepositions[strings.ToLower(word)] || isName && beginsWithDigit(next)
+}
+
+func beginsWithDigit(word string) bool { return word != "" && allDigits(word[:1]) }
 
 func allDigits(word string) bool { return word != "" && strings.Trim(word, "0123456789") == "" }
 

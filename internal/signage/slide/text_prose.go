@@ -45,8 +45,15 @@ func (p *page) prose(text string) block {
 	if p.finish >= withBoldTimes {
 		t.timeColour = p.accent
 	}
+	if p.isLight() {
+		t.timeGround = p.bar
+	}
 	inItems := t // a list's item stays one paragraph
 	t.breaksSentences = p.finish >= withSentences
+	if t.breaksSentences && p.isLight() && p.maxLines == 0 {
+		t.ruleColour = p.surface
+		t.minRuledStep = p.minBodyStep()
+	}
 
 	isList := len(items) > 1 || len(items) == 1 && p.isDivided() // its other items may be on another page
 	if !isList || p.maxLines > 0 {

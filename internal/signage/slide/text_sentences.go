@@ -1,6 +1,9 @@
 package slide
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // A message is easier to take in if each sentence begins a line. A break in the middle of a
 // sentence is worse than a missing break, so the rules here are stricter than endsSentence.
@@ -33,7 +36,7 @@ func sentenceLines(line string) (sentences []string) {
 			}
 		}
 
-		endsInShortWord := shortWords[word] && beginsInUpperCase(words[i])
+		endsInShortWord := (shortWords[word] || endsInHouseNumber(words[from:i])) && beginsInUpperCase(words[i])
 		isEnd := endsInShortWord || endsSentence(word, words[i]) && !beforeNames[strings.ToLower(word)]
 		if isEnd && depth == 0 && !isQuoted {
 			sentences = append(sentences, strings.Join(words[from:i], " "))
@@ -41,4 +44,15 @@ func sentenceLines(line string) (sentences []string) {
 		}
 	}
 	return append(sentences, strings.Join(words[from:], " "))
+}
+
+// endsInHouseNumber reports whether some words end like "ul. Kolejowa 12." or "al. Jana Pawła 3a.".
+func endsInHouseNumber(words []string) bool {
+	const maxWords = 4 // of an address
+
+	n := len(words)
+	if n < 3 || !beginsWithDigit(words[n-1]) || !strings.HasSuffix(words[n-1], ".") || !beginsInUpperCase(words[n-2]) {
+		return false
+	}
+	return slices.ContainsFunc(words[max(0, n-maxWords):], func(word string) bool { return streetKinds[word] })
 }

@@ -30,8 +30,7 @@ func (f face) paragraphWithTimes(text string) (runs []run) {
 		if words[next].isBold != words[next-1].isBold {
 			return false
 		}
-		leadsTime := words[next].isBold && beforeTime[strings.ToLower(word)] // "do godz. 8"
-		return words[next].staysAfter || leadsTime || keepsTogether(word, nextWord)
+		return words[next].staysAfter || readsTogether(word, nextWord)
 	})
 
 	at := 0 // the run's first word
@@ -76,7 +75,7 @@ func markTimes(text string) (words []markedWord) {
 	// A word that may not end a line, such as "i" or "nie", joins the time that follows it.
 	for i := len(words) - 2; i >= 0; i-- {
 		word := words[i].In(text)
-		if words[i+1].isBold && beginsInLowerCase(word) && keepsTogether(word, words[i+1].In(text)) {
+		if words[i+1].isBold && beginsInLowerCase(word) && readsTogether(word, words[i+1].In(text)) {
 			words[i].isBold = true
 		}
 	}

@@ -57,7 +57,13 @@ func (f face) split(r run, width float64) []run {
 	switch r.granularity {
 	case tiedWords:
 		texts = strings.Split(r.text, noBreak)
-		if len(texts) > 2 {
+		n := len(texts)
+		endsInMonth := r.isBold && n > 3 && allDigits(texts[n-2]) && len(texts[n-2]) <= 2 && len(texts[n-1]) > len("pm.")
+		if endsInMonth {
+			// Days stay together rather than with their month: "od 18 do 29" and "stycznia".
+			return f.runs([]string{strings.Join(texts[:n-1], noBreak), texts[n-1]}, tiedWords, r.isBold)
+		}
+		if n > 2 {
 			// Words are freed from the front until the rest fits, or only two are left: "na ul. Polnej" becomes "na" and "ul. Polnej".
 			rest := func(from int) string { return strings.Join(texts[from:], noBreak) }
 			freed := 1 + sort.Search(len(texts)-3, func(i int) bool { return f.run(rest(1+i), tiedWords, r.isBold).width <= width })

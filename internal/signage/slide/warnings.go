@@ -1,6 +1,8 @@
 package slide
 
 import (
+	"image/color"
+
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -14,13 +16,6 @@ var levelNames = [...]string{"slide.level_advice", "slide.level_yellow", "slide.
 
 func (p *page) levelName(l signage.Level) string {
 	return p.translate(levelNames[max(signage.Advice, min(l, signage.Red))])
-}
-
-func levelSign(l signage.Level) pictogram {
-	if l == signage.Advice {
-		return infoSign
-	}
-	return warningSign
 }
 
 // warnings is the template of an official warning, or of the message that there are none.
@@ -38,13 +33,34 @@ func (p *page) warnings() {
 	p.setCredit(p.lastAnswerText())
 
 	c := levelColoursOf(w.Level)
+	if w.Level == signage.Advice { // it must not look calm, nor have the colour of a level
+		c = colourPair{white, levelColours[signage.Red].background}
+	}
 	level := p.levelName(w.Level)
 	if w.Drill {
 		level = joinWithDots(p.translate("slide.drill"), level)
 	}
-	names := stack(0.1, bold(1, c.foreground).text(level), bold(2, c.foreground).asHeadline().text(w.Title.In(p.Variant)))
+	names := stack(0.1, bold(1, c.foreground).text(level), p.headlineStyle(2, c.foreground).text(w.Title.In(p.Variant)))
 	body := looseStack(0.4, 0.4, clockSign.labelled(bold(1, p.accent), p.validity(w)), p.prose(w.Text.In(p.Variant)), p.remark())
-	p.setUnderBand(c, levelSign(w.Level), names, body, 1.8)
+	p.setUnderBand(c, warningSign, names, body, 1.8)
+	if !p.isTrial {
+		p.setTape(c.foreground)
+	}
+}
+
+// setTape draws the slanted stripes of a barrier tape along the top of the page, in the padding of
+// a warning's band.
+func (p *page) setTape(c color.RGBA) {
+	const heightInSteps, widthShare = 0.36, 1.0 / 41
+
+	h, w := heightInSteps*p.step, widthShare*p.whole.w
+	var stripes [][]point
+	for x := 0.0; x+w+h < p.whole.w; x += 2 * w {
+		stripes = append(stripes, []point{{x + h, 0}, {x + h + w, 0}, {x + w, h}, {x, h}})
+	}
+	if len(stripes) > 0 {
+		p.add(shape(c, stripes...))
+	}
 }
 
 // validity says from when and until when a warning applies.
