@@ -82,7 +82,8 @@ func TestThePreviewFollowsTheFormAndSaysWhyNobodyFits(t *testing.T) {
 		{"minutes", "15", "room", "9:00–12:00, 6 people"},
 		{"walk_in", "0", "room", "9:00–12:00, 12 people"},
 		{"hours.mon", "7-9", "room", "8:00–9:00, 2 people"},
-		{"minutes", "60", "no_room", "Percent kept for walk-ins"},
+		{"minutes", "60", "no_room", "“Percent kept for walk-ins” to 0,"},
+		{"walk_in", "90", "no_room", "“Percent kept for walk-ins” to 75,"},
 		{"hours.mon", "16-18", "no_room", "no slot lies within the opening hours"},
 	} {
 		w := newManager(t, offering())

@@ -57,10 +57,26 @@ func (pg offersPage) linkToWebAddress(lack omission.Kind, note *page.Block) {
 func (pg offersPage) bookableTimes(offer plan.Offer) {
 	if !forms.HasProblemAt(pg.Draft.Problems(), pg.List.Item(pg.Index)) {
 		pg.SmallPrint(phrase.T("setup.looks_room"))
-		pg.AddAll(previewer(pg.Page).ComingDays(offer)...)
+		days := previewer(pg.Page).ComingDays(offer)
+		if note := &days[0]; note.Kind == page.Note { // it says why there are none
+			note.Items = pg.lowerShareButton(offer)
+		}
+		pg.AddAll(days...)
 		pg.AddAll(previewer(pg.Page).FirstTimes(offer)...)
 	}
 	pg.SmallPrint(phrase.T("setup.offer_hint"))
+}
+
+// lowerShareButton returns a button that keeps less time for walk-ins, if that gives the selected offer
+// places. The field itself is folded away.
+func (pg offersPage) lowerShareButton(offer plan.Offer) []screen.Item {
+	share, helps := previewer(pg.Page).ShareThatFits(offer)
+	if !helps {
+		return nil
+	}
+
+	lower := func(p *plan.Plan) { p.Appointments[pg.Index].WalkIn = share }
+	return []screen.Item{pg.ActionButton("lower_share", "setup.do_lower_share", "", func() listform.Result { return pg.Edited(lower) })}
 }
 
 // whoFollows asks whether changed times are for all the services of a shared offer, or only for one.

@@ -1,7 +1,10 @@
 package preview
 
 import (
+	"cmp"
 	"slices"
+	"sort"
+	"strconv"
 	"strings"
 
 	"okienko/internal/text/calendartext"
@@ -66,16 +69,22 @@ func (v Previewer) ComingDays(offer plan.Offer) []page.Block {
 	return []page.Block{table}
 }
 
+// The reasons for having no places that lie in the offer itself, as keys of the catalogue.
+const (
+	noRoomForShare = "setup.no_room_share"
+	noRoomInHours  = "setup.no_room_hours"
+)
+
 // whyNoCapacity explains why an offer has no places. It lifts one limit after another in a copy of
 // the plan, and names the limit without which places appear: first the time kept for walk-ins, then
 // the absences, then the other calendar entries. If none of them is to blame, the hours are.
 func (v Previewer) whyNoCapacity(o plan.Offer) phrase.Text {
-	p := *v.Plan
-	o.WalkIn = plan.None // no time is kept for walk-ins
-	if v.capacity(&p, o, 1) != nil {
-		return phrase.T("setup.no_room_share")
+	if share, helps := v.ShareThatFits(o); helps {
+		return phrase.T(noRoomForShare, "Percent", strconv.Itoa(max(0, share)))
 	}
 
+	p := *v.Plan
+	o.WalkIn = plan.None // no time is kept for walk-ins
 	p.Calendar = slices.DeleteFunc(slices.Clone(p.Calendar), func(e plan.CalendarEntry) bool { return e.What == plan.Away })
 	p.Absences = nil
 	if v.capacity(&p, o, 1) != nil {
@@ -87,7 +96,31 @@ func (v Previewer) whyNoCapacity(o plan.Offer) phrase.Text {
 		return phrase.T("usual.no_room_entry")
 	}
 
-	return phrase.T("setup.no_room_hours")
+	return phrase.T(noRoomInHours)
+}
+
+// ShareThatFits returns the largest value of WalkIn, in steps of five, with which an offer that has no
+// places would get some. It returns false if keeping less time for walk-ins would not help.
+func (v Previewer) ShareThatFits(o plan.Offer) (share int, helps bool) {
+	const step = 5
+	shareAt := func(steps int) int { return cmp.Or(steps*step, plan.None) }
+	firstTooLarge := sort.Search(100/step, func(steps int) bool {
+		o.WalkIn = shareAt(steps)
+		return !v.HasPlaces(o)
+	})
+	return shareAt(max(0, firstTooLarge-1)), firstTooLarge > 0
+}
+
+// WhyNeverBookable says why an offer's own settings leave it without places. It returns empty text if
+// the offer has places, or if only an absence or another calendar entry takes them away.
+func (v Previewer) WhyNeverBookable(o plan.Offer) phrase.Text {
+	if v.HasPlaces(o) {
+		return phrase.Text{}
+	}
+	if why := v.whyNoCapacity(o); why.Key == noRoomForShare || why.Key == noRoomInHours {
+		return why
+	}
+	return phrase.Text{}
 }
 
 // FirstTimes lists the slots of an offer on its next bookable day. It returns nil if there is no

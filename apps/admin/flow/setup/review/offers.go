@@ -1,9 +1,11 @@
 package review
 
 import (
+	"slices"
 	"strings"
 
 	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/preview"
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
@@ -55,4 +57,29 @@ func (r Review) offerChange(o *plan.Offer) phrase.Text {
 		return phrase.T("bookingrules.changes_today", "Name", name, "After", after, "Before", forms.TimesText(inForce, r.Lang))
 	}
 	return phrase.Text{}
+}
+
+// unbookableNotes warns of the first few edited offers in which no appointment fits. The other notes
+// would promise their hours to residents all the same.
+func (r Review) unbookableNotes() (notes []page.Block) {
+	const maxNotes = 3
+	if len(r.Problems) > 0 { // places can be counted only in a valid plan
+		return nil
+	}
+
+	previewer := preview.Previewer{Plan: r.Next, Lang: r.Lang, Office: r.Office}
+	for _, o := range r.Next.Appointments {
+		origin, existed := forms.Origin(r.Base, r.Next, &o)
+		isAsBefore := existed && origin.Times() == o.Times() && origin.WalkIn == o.WalkIn && slices.Equal(origin.Desks, o.Desks)
+		if isAsBefore || !slices.ContainsFunc(o.Services, r.Next.TakesBookings) || len(notes) == maxNotes {
+			continue
+		}
+
+		if why := previewer.WhyNeverBookable(o); !why.Empty() {
+			what := phrase.T("setup.unbookable", "Name", i18n.Localize(r.Lang, forms.OfferName(r.Next, o, r.Lang)))
+			text := phrase.Literal(i18n.LocalizeAll(r.Lang, []phrase.Text{what, why}))
+			notes = append(notes, note("unbookable "+string(o.ID), page.Warning, text))
+		}
+	}
+	return notes
 }

@@ -69,6 +69,7 @@ func OfUndo(d *draft.Draft, office live.Office, lang string) Review {
 // [Review.Days].
 func (r Review) Notes(days *Days) []page.Block {
 	effects := slices.Concat(
+		r.unbookableNotes(),
 		r.offerNotes(),
 		r.dayNotes(days),
 		r.retirementNotes(),
