@@ -10,22 +10,44 @@ import (
 // building or its AlsoFor buildings. If that leaves nothing, it returns the whole menu. Resting services are left out.
 func (p *Plan) MenuAt(id KioskID) []MenuItem { return p.WithoutResting(p.tilesAt(id)) }
 
-// MenuOn is like [Plan.MenuAt], for one date. A service on the first page that is out of season then
-// trades places with the service that it has displaced from there.
+// MenuOn is like [Plan.MenuAt], for one date.
 func (p *Plan) MenuOn(id KioskID, date calendar.Date) []MenuItem {
-	menu := p.MenuAt(id)
-	for i := range menu {
-		service, _ := p.Service(menu[i].Service)
-		if service.Displaces == "" || p.On(date).Service(service.ID).Why != OutOfSeason {
-			continue
-		}
+	return p.WithSeasons(p.MenuAt(id), date)
+}
 
-		isBack := slices.ContainsFunc(menu, func(tile MenuItem) bool { return tile.Service == service.Displaces })
-		if !isBack && slices.Contains(ServicesOf(menu), service.Displaces) {
-			menu = withTilesSwapped(menu, service.ID, service.Displaces)
+// WithSeasons returns a menu as it is on a date. A service on the first page that is out of season then
+// trades places with the service that it has displaced from there.
+func (p *Plan) WithSeasons(menu []MenuItem, date calendar.Date) []MenuItem {
+	for i := range menu {
+		own := menu[i].Service
+		if other := p.tileInPlaceOf(own, menu, date); other != own {
+			menu = withTilesSwapped(menu, own, other)
 		}
 	}
 	return menu
+}
+
+// tileInPlaceOf returns the service that has the place of id on the first page of menu on a date, which
+// may be id itself. Several seasonal services can have displaced one another from the same place, so it
+// goes back through them to the first that is offered.
+func (p *Plan) tileInPlaceOf(id ServiceID, menu []MenuItem, date calendar.Date) ServiceID {
+	isOutOfSeason := func(id ServiceID) bool { return p.On(date).Service(id).Why == OutOfSeason }
+	service, _ := p.Service(id)
+	if service.Displaces == "" || !isOutOfSeason(id) {
+		return id
+	}
+
+	var tried []ServiceID // the services may name each other in a circle
+	for service.Displaces != "" && !slices.Contains(tried, service.Displaces) {
+		other := service.Displaces
+		isOnFirstPage := slices.ContainsFunc(menu, func(tile MenuItem) bool { return tile.Service == other })
+		if !isOnFirstPage && slices.Contains(ServicesOf(menu), other) && !isOutOfSeason(other) {
+			return other
+		}
+		tried = append(tried, other)
+		service, _ = p.Service(other)
+	}
+	return id
 }
 
 // withTilesSwapped returns a copy of menu in which the tiles of two services have traded places.

@@ -155,7 +155,7 @@ type Service struct {
 	Pictogram string `json:"pictogram,omitempty" text:"-" level:"16"`
 
 	// Displaces is the service whose tile has left the kiosk's first page to make room for this one.
-	// The two trade places on the days outside this service's season; see [Plan.MenuOn].
+	// The two trade places on the days outside this service's season; see [Plan.WithSeasons].
 	Displaces ServiceID `json:"displaces,omitempty" level:"21"`
 }
 

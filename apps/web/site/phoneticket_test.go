@@ -2,6 +2,7 @@ package site
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -9,6 +10,7 @@ import (
 
 	"okienko/cluster/clustertest"
 	"okienko/office"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/test/kit/suite"
@@ -106,6 +108,27 @@ func TestOneAddressMakesABurstAndLeavesTheKioskOpen(t *testing.T) {
 		s.staff.Must(queue.EndBurst{Cancel: true})
 		if got := s.staff.State().Queue.CountWaiting(); got != 1 {
 			t.Errorf("after the burst was cancelled %d wait, want the one from the kiosk", got)
+		}
+	})
+}
+
+func TestAPhoneListsTheDisplacedTileOutOfSeason(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		s, code := phoneStage(t)
+		p := s.staff.State().Queue.Plan
+		p.Revision++
+		p.Services = slices.Clone(p.Services)
+		p.Services[2].Displaces = "passport"
+		s.staff.Must(queue.AdoptPlan{Plan: p})
+		past := calendar.Date{Year: 1999, Month: time.May, Day: 4}
+		season := plan.CalendarEntry{ID: "season", What: plan.OfferedOnly, When: calendar.Between(past, past)}
+		season.Who.Services = []plan.ServiceID{"tax"}
+		s.staff.Must(queue.SaveEntry{Entry: season})
+
+		offer, err := s.office.Web().Client.PhoneOffer(t.Context(), code)
+		if err != nil || offer.Menu[1].Service != "passport" {
+			t.Errorf("got the menu %+v and %v, want the passport in the place of the tax", offer.Menu, err)
 		}
 	})
 }

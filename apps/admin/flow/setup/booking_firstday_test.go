@@ -11,6 +11,7 @@ import (
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"
+	"okienko/office/queue"
 )
 
 // secondMonday is the first day of the changes in this file.
@@ -135,6 +136,92 @@ func TestASeasonalServiceDisplacesATileOnlyInItsSeason(t *testing.T) {
 			}
 		}
 	}
+}
+
+// placeOnFirstPage opens a service of the office, and puts its tile on the kiosk's first page.
+func (w *manager) placeOnFirstPage(id plan.ServiceID) (path string) {
+	w.open("services")
+	path = forms.ItemPath("services", slices.IndexFunc(w.draft().Services, func(s plan.Service) bool { return s.ID == id }))
+	w.row(path)
+	w.pick(path+".offered", onFirstPage)
+	return path
+}
+
+// giveSeason saves a season of one day in the office's calendar.
+func (w *manager) giveSeason(id plan.ServiceID, day calendar.Date) {
+	who := plan.Subjects{Services: []plan.ServiceID{id}}
+	w.execute(queue.SaveEntry{Entry: plan.CalendarEntry{ID: plan.EntryID(id), What: plan.OfferedOnly, Who: who, When: calendar.Between(day, day)}})
+	w.sync()
+}
+
+// wantLastTile checks the last service on the kiosk's first page.
+func (w *manager) wantLastTile(date calendar.Date, want plan.ServiceID) {
+	w.t.Helper()
+	menu := w.office.Queue.Plan.MenuOn("", date)
+	if got := menu[len(menu)-2].Service; got != want {
+		w.t.Fatalf("on %v the first page ends with %s, want %s", date, got, want)
+	}
+}
+
+func TestATileReturnsAlsoIfTheSeasonIsGivenLater(t *testing.T) {
+	w := newManager(t, large(t, 1))
+	usual, first, second := w.base().Menu[5].Service, plan.ServicesOf(w.base().Menu[6:])[0], plan.ServicesOf(w.base().Menu[6:])[1]
+	path := w.placeOnFirstPage(first)
+	if w.hasBlock(path + ".displaces") {
+		t.Error("the form asks about a season that the service does not have")
+	}
+	w.apply()
+	w.wantLastTile(nextMonday, first)
+
+	w.giveSeason(first, secondMonday)
+	w.wantLastTile(nextMonday, usual)
+	w.wantLastTile(secondMonday, first)
+
+	// A second seasonal service takes the same place.
+	w.giveSeason(second, january(25))
+	w.placeOnFirstPage(second)
+	w.wantText("made_room 5", "season")
+	w.apply()
+	w.wantLastTile(nextMonday, usual)
+	w.wantLastTile(secondMonday, first)
+	w.wantLastTile(january(25), second)
+
+	w.open("menu")
+	if got, want := w.block("tiles").Items[5].Label.Literal, forms.ServiceName(w.base(), usual, w.m.lang); got != want {
+		t.Errorf("the preview has the tile %q, want today's, %q", got, want)
+	}
+	w.wantText("out_of_season 5", "out of season")
+
+	// The usual tile is put back for good.
+	w.placeOnFirstPage(usual)
+	w.apply()
+	w.wantLastTile(january(25), usual)
+}
+
+func TestASeasonalTileThatDisplacedNoneCanBeGivenASubstitute(t *testing.T) {
+	w := newManager(t, large(t, 1))
+	seasonal, substitute := w.base().Menu[5].Service, plan.ServicesOf(w.base().Menu[6:])[0]
+	w.giveSeason(seasonal, secondMonday)
+	w.pick(w.placeOnFirstPage(seasonal)+".displaces", string(substitute))
+	w.apply()
+	w.wantLastTile(nextMonday, substitute)
+}
+
+func TestTheReviewWarnsOfTimesThatNobodyCouldBook(t *testing.T) {
+	w := newManager(t, offering())
+	w.book()
+	w.open("appointments")
+	w.write("appointments[0].minutes", "60")
+	w.write("appointments[0].from", "7.12")
+	w.press(changesID)
+	w.wantText("unbookable cards", "to 0,")
+
+	w.press(backID, "lower_share", changesID)
+	if w.hasBlock("unbookable cards") {
+		t.Error("the review still warns after the remedy")
+	}
+	w.apply()
+	w.wantSlots("id-card", 12, 3)
 }
 
 func (w *manager) addedServicePath() string {

@@ -7,6 +7,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/member/internal/service"
 	"okienko/office"
+	"okienko/office/calendar"
 	"okienko/office/queue"
 )
 
@@ -29,7 +30,13 @@ func (p phoneCodes) answer(_ context.Context, _ service.Asker, args json.RawMess
 	p.host.Read(func(s *office.State) {
 		var shown queue.ShownCode
 		shown, refusal = s.Queue.PhoneCode(code, now)
-		offer = cluster.PhoneOffer{Site: shown.Site, Ends: shown.Ends(), Menu: s.Queue.Plan.MenuIn(shown.Site)}
+		if refusal != nil {
+			return
+		}
+
+		today, _ := calendar.ParseDate(s.Queue.Day.Date) // the rules have checked it
+		menu := s.Queue.Plan.WithSeasons(s.Queue.Plan.MenuIn(shown.Site), today)
+		offer = cluster.PhoneOffer{Site: shown.Site, Ends: shown.Ends(), Menu: menu}
 	})
 	if refusal != nil {
 		return nil, &cluster.RefusedError{Code: string(refusal.Code)}

@@ -8,6 +8,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
+	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -75,8 +76,9 @@ func serviceForm(p *plan.Plan, i int) []Field {
 	f.access(i)
 	f.offered(p, i)
 	f.season(p, i)
-	if at(p).Displaces != "" {
-		f.selectOne("displaces", displacedOptions, func(p *plan.Plan) *string { return (*string)(&at(p).Displaces) })
+	if HasSeason(p, at(p).ID) && edit.OnFirstPage(p.Menu, at(p).ID) {
+		displaces := f.selectOne("displaces", displacedOptions, func(p *plan.Plan) *string { return (*string)(&at(p).Displaces) })
+		displaces.minLevel = feature.SeasonalTiles
 	}
 
 	isServedAt := func(p *plan.Plan, d *plan.Desk) bool { return d.Offers(at(p).ID) }

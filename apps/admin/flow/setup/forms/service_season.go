@@ -63,3 +63,13 @@ func (f *form) season(p *plan.Plan, i int) {
 		},
 	})
 }
+
+// HasSeason reports whether the calendar offers a service only on some days.
+func HasSeason(p *plan.Plan, id plan.ServiceID) bool {
+	for i := range p.Calendar {
+		if e := &p.Calendar[i]; e.What == plan.OfferedOnly && slices.Contains(p.ServicesOf(*e), id) {
+			return true
+		}
+	}
+	return false
+}

@@ -36,7 +36,7 @@ func placesPage(pg *listform.Page) {
 		listenButton(pg, preview.Previewer.HallSound)
 		looks(pg, hallPreview(previewer(pg), pg.Plan.Halls[pg.Index].ID)...)
 	} else {
-		looks(pg, previewer(pg).Tiles(pg.Plan.MenuAt(pg.Plan.Kiosks[pg.Index].ID)))
+		looks(pg, previewer(pg).Tiles(pg.Plan.MenuOn(pg.Plan.Kiosks[pg.Index].ID, pg.Office.Today())))
 	}
 }
 

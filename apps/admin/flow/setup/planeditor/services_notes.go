@@ -55,6 +55,9 @@ func madeRoomNotes(beforeChoice, p *plan.Plan, i int, lang string) (notes []page
 
 		name := forms.ServiceName(p, tile.Service, lang) + tile.Name.In(lang) // a tile has one or the other
 		text := phrase.T("offered.made_room", "Name", name)
+		if s := &p.Services[i]; tile.Service != "" && s.Displaces == tile.Service && forms.HasSeason(p, s.ID) {
+			text = phrase.T("offered.made_room_in_season", "Name", name)
+		}
 		notes = append(notes, page.Block{Kind: page.Note, ID: "made_room " + strconv.Itoa(n), Severity: page.Info, Text: text})
 	}
 	return notes
