@@ -156,6 +156,8 @@ const announcedWeeks = 3
 // which there are any. The result is empty if residents notice nothing, as with a clerk's leave
 // that a colleague covers. with and without are the office's days with and without the entry.
 func Announcement(with, without plan.Days, e plan.CalendarEntry, today calendar.Date, lang string) (lines []string) {
+	named := func(site plan.SiteID) []plan.DepartmentID { return departmentsOf(with.Plan, e, site) }
+
 	var weeks int
 	var next calendar.Date // the day after the week that was last tried
 	for date := range e.When.Dates(today, maxRangeDays) {
@@ -163,11 +165,17 @@ func Announcement(with, without plan.Days, e plan.CalendarEntry, today calendar.
 			continue
 		}
 
-		lines = announcedFrom(with, without, e, date, today, lang)
+		lines = announcedFrom(with, without, e, named, date, today, lang)
 		next = date.AddDays(noticeDays)
 		weeks++
 		if len(lines) > 0 || weeks == announcedWeeks {
 			break
+		}
+	}
+
+	for _, line := range linesOfCovered(with, without, e, today, lang) {
+		if !slices.Contains(lines, line) {
+			lines = append(lines, line)
 		}
 	}
 
@@ -184,13 +192,49 @@ func Announcement(with, without plan.Days, e plan.CalendarEntry, today calendar.
 	return lines
 }
 
+// linesOfCovered returns the lines that entry e adds for the departments that it does not name, but whose
+// absent clerk is covered at a desk to which it applies. They begin on the first day that e shares with
+// the absence.
+func linesOfCovered(with, without plan.Days, e plan.CalendarEntry, today calendar.Date, lang string) (lines []string) {
+	p := with.Plan
+	named := p.ServicesOf(e)
+	isAffected := func(id plan.DeskID) bool {
+		desk, _ := p.Desk(id)
+		return slices.ContainsFunc(desk.Services, func(s plan.ServiceID) bool { return slices.Contains(named, s) })
+	}
+
+	for _, absence := range p.Calendar {
+		if absence.ID == e.ID || !slices.ContainsFunc(absence.StandIns, isAffected) {
+			continue
+		}
+		covered := func(site plan.SiteID) []plan.DepartmentID {
+			own := departmentsOf(p, e, site)
+			return filter(departmentsOf(p, absence, site), func(id plan.DepartmentID) bool { return !slices.Contains(own, id) })
+		}
+		if !slices.ContainsFunc(p.Sites, func(site plan.Site) bool { return len(covered(site.ID)) > 0 }) {
+			continue
+		}
+
+		for date := range absence.When.Dates(today, maxRangeDays) {
+			if e.When.Has(date) {
+				lines = append(lines, announcedFrom(with, without, e, covered, date, today, lang)...)
+				break
+			}
+		}
+	}
+	return lines
+}
+
+// departmentsBySite returns the departments of a building whose lines are wanted. The result is never nil.
+type departmentsBySite func(plan.SiteID) []plan.DepartmentID
+
 // announcedFrom returns the lines that an entry adds to the week from first on. If the entry is about buildings, a
 // line that only some of them have begins with their names.
-func announcedFrom(with, without plan.Days, e plan.CalendarEntry, first, today calendar.Date, lang string) (all []string) {
+func announcedFrom(with, without plan.Days, e plan.CalendarEntry, wanted departmentsBySite, first, today calendar.Date, lang string) (all []string) {
 	p := with.Plan
 	sites := make(map[string][]plan.Names) // the buildings that have each line
 	for _, site := range p.Sites {
-		departments := departmentsOf(p, e, site.ID)
+		departments := wanted(site.ID)
 		audienceWith := Audience{Days: with, Site: site.ID, Departments: departments}
 		audienceWithout := Audience{Days: without, Site: site.ID, Departments: departments}
 		added := addedLines(audienceWith, audienceWithout, e, first, today, lang)

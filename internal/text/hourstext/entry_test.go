@@ -126,6 +126,28 @@ func TestTheAnnouncementHasOnlyTheEntrysOwnLines(t *testing.T) {
 	}
 }
 
+func TestTheAnnouncementNamesWhatLosesItsStandIn(t *testing.T) {
+	desk2 := plan.Subjects{Desks: []plan.DeskID{"2"}}
+	roads := plan.Subjects{Departments: []plan.DepartmentID{"roads"}}
+	leave := entry{What: plan.Away, Who: desk1, When: on("21-25.06"), StandIns: []plan.DeskID{"2"}}
+	for name, c := range map[string]struct {
+		entry entry
+		want  string // about the taxes
+	}{
+		"the stand-in is away":         {entry{What: plan.Away, Who: desk2, When: on("25.06")}, "Friday, 25 June: Taxes – closed"},
+		"in her third week":            {entry{What: plan.Away, Who: desk2, When: on("7-25.06")}, "21 June – 25 June: Taxes – closed"},
+		"she is away before the leave": {entry{What: plan.Away, Who: desk2, When: on("18.06")}, ""},
+		"her department has a note":    {entry{What: plan.OnlySentence, Who: roads, When: on("25.06"), Sentence: sideDoor}, ""},
+	} {
+		with := withEntries(leave, c.entry)
+		lines := Announcement(with, withEntries(leave), with.Plan.Calendar[1], datesIn2027("7.06")[0], "en")
+		aboutTaxes := filter(lines, func(line string) bool { return strings.Contains(line, "Taxes") })
+		if got := strings.Join(strings.Fields(strings.Join(aboutTaxes, " | ")), " "); got != c.want || len(lines) == len(aboutTaxes) {
+			t.Errorf("%s: got %q, want a line about the roads, and %q", name, lines, c.want)
+		}
+	}
+}
+
 func TestAPeriodInEachLanguage(t *testing.T) {
 	fridays := since("1.01", time.Friday)
 	fridays.Nth = []int{2, calendar.Last}
