@@ -26,12 +26,7 @@ func (m Model) bookingWarnings() (all []section.Warning) {
 		all = append(all, section.NewWarning(list, s, text, section.Link(label, section.Appointments, list)))
 	}
 
-	if list := m.appointments.PeopleToCall(m.env()); len(list) > 0 {
-		add(appointments.ToCallItem, section.Risk, diary.CallsText(list), "diary.show_numbers")
-	}
-	if list := m.appointments.Stranded(m.env()); len(list) > 0 {
-		add(appointments.StrandedItem, section.Risk, strandedText(list), "agenda.open")
-	}
+	all = m.untoldWarnings()
 	if warning := m.appointments.PrintWarning(m.env()); !warning.Empty() {
 		add(appointments.FailedPrintItem, section.Broken, warning, "agenda.open")
 	}
@@ -74,15 +69,28 @@ func (m Model) lossNotice(loss booking.ContactLoss) section.Warning {
 	return warning
 }
 
-// strandedText describes appointments that cannot take place. It asks for them to be moved or
-// cancelled, unless all of them are already called off and none of the residents can be reached.
-func strandedText(list []booking.Booking) phrase.Text {
-	for _, b := range list {
-		if !session.IsWithdrawnAndUnreachable(b) {
-			return phrase.Plural("displaced.are", len(list))
-		}
+// untoldWarnings returns the warnings about residents who do not know that their appointments cannot take
+// place. A closure usually leaves some to be called and some without a contact, which is one problem.
+func (m Model) untoldWarnings() (all []section.Warning) {
+	if toCall := m.appointments.PeopleToCall(m.env()); len(toCall) > 0 {
+		show := section.Link("diary.show_numbers", section.Appointments, appointments.ToCallItem)
+		all = append(all, section.NewWarning(appointments.ToCallItem, section.Risk, diary.CallsText(toCall), show))
 	}
-	return phrase.Plural("displaced.untold", len(list))
+
+	stranded := m.appointments.Stranded(m.env())
+	open := section.Link("agenda.open", section.Appointments, appointments.StrandedItem)
+	needsDecision := func(b booking.Booking) bool { return !session.IsWithdrawnAndUnreachable(b) }
+	switch {
+	case len(stranded) == 0:
+	case slices.ContainsFunc(stranded, needsDecision): // some must still be moved or cancelled
+		all = append(all, section.NewWarning(appointments.StrandedItem, section.Risk, phrase.Plural("displaced.are", len(stranded)), open))
+	case len(all) == 0:
+		all = append(all, section.NewWarning(appointments.StrandedItem, section.Risk, phrase.Plural("displaced.untold", len(stranded)), open))
+	default:
+		all[0].Detail = phrase.Plural("displaced.untold_more", len(stranded))
+		all[0].Remedies = append(all[0].Remedies, open)
+	}
+	return all
 }
 
 func (m Model) dateAndTime(at queue.Moment) string {

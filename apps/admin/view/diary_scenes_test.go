@@ -106,7 +106,7 @@ func diaryScenes() map[string]flow.Model {
 }
 
 func TestAConcernLeadsToWhoeverCannotBeToldOfAClosure(t *testing.T) {
-	grid, _ := closedTomorrow(press("tab_attention"), press("stranded:0")).Page().Block(diary.GridID)
+	grid, _ := closedTomorrow(press("tab_attention"), press("to_ring:1")).Page().Block(diary.GridID)
 	selected := ""
 	for _, row := range grid.Rows {
 		if row.On {
@@ -121,12 +121,12 @@ func TestAConcernLeadsToWhoeverCannotBeToldOfAClosure(t *testing.T) {
 func TestAConcernAsksNobodyToCancelWhatIsCalledOff(t *testing.T) {
 	var texts []string
 	for _, b := range closedTomorrow(press("tab_attention")).Page().Blocks() {
-		texts = append(texts, b.Text.Key)
+		texts = append(texts, b.Text.Key, b.Hint.Key)
 		for _, row := range b.Rows {
 			texts = append(texts, row.Text.Key)
 		}
 	}
-	if !slices.Contains(texts, "displaced.untold") || slices.Contains(texts, "displaced.are") {
+	if !slices.Contains(texts, "displaced.untold_more") || slices.Contains(texts, "displaced.are") {
 		t.Errorf("got %v, want only the news that somebody cannot be told", texts)
 	}
 }

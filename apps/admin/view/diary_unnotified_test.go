@@ -34,3 +34,11 @@ func TestOneClosureRaisesOneBannerInTheDiary(t *testing.T) {
 		t.Errorf("got %+v, want one banner that leads to the calls and to the appointment without a contact", banners)
 	}
 }
+
+func TestOneClosureRaisesOneConcern(t *testing.T) {
+	p := closedTomorrow(press("tab_attention")).Page()
+	calls, _ := p.Block("to_ring")
+	if _, hasSecond := p.Block("stranded"); hasSecond || len(calls.Items) != 2 {
+		t.Errorf("got %+v, want one row that leads to the calls and to the appointment without a contact", p.Blocks())
+	}
+}
