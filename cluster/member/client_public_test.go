@@ -9,6 +9,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
+	"okienko/office/history"
 	"okienko/office/officetest"
 	"okienko/office/public"
 	"okienko/office/queue"
@@ -115,6 +116,17 @@ func TestUsualWaitsComeFromSealedDays(t *testing.T) {
 		usual := publicUntil(t, o.Web(), cluster.Public{}, func(p cluster.Public) bool { return p.Setup.Usual != nil }).Setup.Usual
 		if len(usual) != 1 || usual[0].Weekday != time.Monday || usual[0].Hour != 12 {
 			t.Errorf("the usual waits are %+v", usual)
+		}
+
+		// Days before the beginning of statistics were a trial.
+		w.Until("the office has its level", hasNewestLevel)
+		w.Must(history.BeginStatistics{Date: "2026-11-24"})
+		if usual := usualWaitsAt(t, w); usual != nil {
+			t.Errorf("without any counted day, the usual waits are %+v", usual)
+		}
+		w.Must(history.BeginStatistics{})
+		if got := usualWaitsAt(t, w); len(got) != 1 {
+			t.Errorf("with all days counted again, the usual waits are %+v", got)
 		}
 	})
 }

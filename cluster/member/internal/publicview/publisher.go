@@ -70,6 +70,7 @@ type publicPart[Basis comparable] struct {
 type setupBasis struct {
 	plan   plan.Version
 	sealed int    // the number of sealed days
+	begins string // the first day that the usual waits count
 	day    string // the business day, with which the public plan begins
 
 	// The privacy notice names the companies that run these services.
@@ -222,6 +223,7 @@ func (p *publisher) updateSetup() {
 		basis = setupBasis{
 			plan:       s.Queue.Plan.Version(),
 			sealed:     len(sealed),
+			begins:     s.History.StatisticsBegin,
 			day:        s.Queue.Day.Date,
 			mailServer: s.Bookings.Server.Address,
 			provider:   string(s.Bookings.Server.OAuth.Provider),

@@ -15,21 +15,21 @@ type usualWaits struct {
 	quiet []public.Quiet
 }
 
-// usualBasis is what usualWaits is computed from: the plan's revision, the number of sealed days and the newest
-// one's address.
+// usualBasis is what usualWaits is computed from: the plan's revision, the number of sealed days, the newest
+// one's address, and the day on which statistics begin.
 type usualBasis struct {
 	revision, sealed int
-	latest           string
+	latest, begins   string
 }
 
 // readUsual copies from the state what the usual waits need. It returns a function that brings
 // p.usual up to date, and that can run after the state is unlocked.
 func (p *publisher) readUsual(s *office.State) func() {
 	sealed := s.History.Sealed
-	basis := usualBasis{revision: s.Queue.Plan.Revision, sealed: len(sealed)}
+	basis := usualBasis{revision: s.Queue.Plan.Revision, sealed: len(sealed), begins: s.History.StatisticsBegin}
 	var days []manifest.Sum
 	for _, seal := range sealed[max(0, len(sealed)-public.UsualDays):] {
-		if sum, err := manifest.ParseSum(seal.Sum); err == nil {
+		if sum, err := manifest.ParseSum(seal.Sum); err == nil && s.History.IsCounted(seal.Date) {
 			days = append(days, sum)
 			basis.latest = seal.Sum
 		}
