@@ -10,12 +10,13 @@ import (
 	"okienko/office/calendar"
 )
 
-// timeQuery is what the clerk typed for the time, such as "25.11", "Friday 14" or "14:00". Both the
-// day and the hour are optional.
+// timeQuery is what the clerk typed for the time, such as "25.11", "Friday 14", "Friday morning" or "14:00".
+// Both the day and the hour are optional.
 type timeQuery struct {
-	days          []calendar.Date // the days that suit it, in order; none if it was not understood
-	date          calendar.Date   // the one day that it names; zero for a weekday, a month or "from Friday"
-	hour          calendar.TimeOfDay
+	days          []calendar.Date    // the days that suit it, in order; none if it was not understood
+	date          calendar.Date      // the one day that it names; zero for a weekday, a month or "from Friday"
+	hour          calendar.TimeOfDay // the earliest time of day that suits it
+	isMorning     bool               // no time from noon on suits it
 	hasDay        bool
 	hasHour       bool
 	isToTheMinute bool // "14:00" means that time, and "14" any from then on
@@ -25,6 +26,34 @@ type timeQuery struct {
 // parseTimeQuery parses a typed time. If the text names no day, every day on or after from suits
 // it.
 func parseTimeQuery(s session.Session, text string, from calendar.Date) timeQuery {
+	text, half, hasHalf := calendartext.CutHalfDay(text)
+	query := parseDayAndHour(s, text, from)
+	switch {
+	case !hasHalf:
+	case !query.hasHour:
+		query.hour = half.From
+		query.isMorning = half.To == calendartext.Noon
+	case query.hour < half.From: // "2 in the afternoon"
+		query.hour += calendartext.Noon
+	}
+	return query
+}
+
+// hours returns the times of day at which a suggestion may begin.
+func (q timeQuery) hours() calendar.Span {
+	if q.isMorning {
+		return calendar.Span{To: calendartext.Noon}
+	}
+	return fromHour(q.hour)
+}
+
+// fromHour returns the rest of the day.
+func fromHour(hour calendar.TimeOfDay) calendar.Span {
+	return calendar.Span{From: hour, To: 2 * calendartext.Noon}
+}
+
+// parseDayAndHour is parseTimeQuery for a text without words for the morning or the afternoon.
+func parseDayAndHour(s session.Session, text string, from calendar.Date) timeQuery {
 	words := session.WithoutPrepositions(strings.ReplaceAll(text, ",", " "))
 	text = strings.Join(words, " ")
 

@@ -3,7 +3,9 @@ package card_test
 import (
 	"fmt"
 	"testing"
+	"time"
 
+	"okienko/office/plan"
 	"okienko/test/kit/dayphrases"
 )
 
@@ -18,4 +20,29 @@ func TestTheCardTakesEveryPhraseForADay(t *testing.T) {
 			})
 		}
 	}
+}
+
+func TestTheCardTakesAMorningOrAnAfternoon(t *testing.T) {
+	for text, want := range map[string]string{
+		"wtorek rano":             "24.11 9:00",
+		"we wtorek po południu":   "24.11 12:00",
+		"25.11 przed południem":   "25.11 9:00",
+		"po południu":             "23.11 12:00",
+		"jutro o 10 rano":         "24.11 10:00",
+		"wtorek o 2 po południu":  "24.11 14:00",
+		"wtorek o 14 po południu": "24.11 14:00",
+	} {
+		t.Run(text, func(t *testing.T) {
+			h := newHost(t)
+			h.lang = "pl"
+			h.begin("podatek", enter, text, enter, enter)
+			h.wantTime(want)
+		})
+	}
+}
+
+func TestAMorningIsNeverAnAfternoon(t *testing.T) {
+	h := newHost(t, func(p *plan.Plan) { p.Appointments[0].Hours[time.Monday].From = 13 * 60 })
+	h.begin("podatek", enter, "in the morning", enter, enter)
+	h.wantTime("24.11 9:00")
 }

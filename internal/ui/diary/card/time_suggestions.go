@@ -83,13 +83,16 @@ func (e *editor) fittingOn(d calendar.Date) []queue.Moment {
 	})
 }
 
-// firstFree finds the first of the days that has free times at or after hour, and returns those times. It looks outside the
+// firstFree finds the first of the days that has free times that begin within hours, and returns those times. It looks outside the
 // offers only if they have none.
-func (e *editor) firstFree(days []calendar.Date, hour calendar.TimeOfDay) []queue.Moment {
-	isTooEarly := func(at queue.Moment) bool { return e.s.Bookings.Zone.TimeOfDay(at) < hour }
+func (e *editor) firstFree(days []calendar.Date, hours calendar.Span) []queue.Moment {
+	isOutside := func(at queue.Moment) bool {
+		begins := e.s.Bookings.Zone.TimeOfDay(at)
+		return begins < hours.From || begins >= hours.To
+	}
 	first := func(days []calendar.Date, on func(calendar.Date) []queue.Moment) []queue.Moment {
 		for _, d := range days {
-			free := slices.DeleteFunc(on(d), isTooEarly)
+			free := slices.DeleteFunc(on(d), isOutside)
 			if len(free) > 0 {
 				return free
 			}
@@ -155,7 +158,7 @@ func (e *editor) findTime() {
 		days = []calendar.Date{date}
 	}
 	if e.form.service != "" {
-		if free := e.firstFree(days, query.hour); free != nil {
+		if free := e.firstFree(days, query.hours()); free != nil {
 			e.form.at = free[0]
 		}
 	}
@@ -195,11 +198,10 @@ func (e *editor) refitTime() {
 func (e *editor) takeNextFree() {
 	days := daysFrom(e.s, e.dateOf(e.form.at))
 
-	// Look for a later time on the same day (days[:1]) first, and then at the following days. The
-	// hour 0 admits any time of day.
-	free := slices.DeleteFunc(e.firstFree(days[:1], 0), func(at queue.Moment) bool { return at <= e.form.at })
+	// Look for a later time on the same day (days[:1]) first, and then at the following days.
+	free := slices.DeleteFunc(e.firstFree(days[:1], fromHour(0)), func(at queue.Moment) bool { return at <= e.form.at })
 	if len(free) == 0 && days[0] != e.when.date {
-		free = e.firstFree(days[1:], 0)
+		free = e.firstFree(days[1:], fromHour(0))
 	}
 	if len(free) > 0 {
 		e.form.at = free[0]
@@ -247,11 +249,11 @@ func (e *editor) suggestions(hour calendar.TimeOfDay) []queue.Moment {
 
 	days := daysFrom(e.s, e.chosenDay())
 	for _, from := range []calendar.TimeOfDay{hour, 0} {
-		if free := e.firstFree(days[:1], from); free != nil {
+		if free := e.firstFree(days[:1], fromHour(from)); free != nil {
 			return free
 		}
 	}
-	return e.firstFree(days[1:], 0)
+	return e.firstFree(days[1:], fromHour(0))
 }
 
 // listedTimes returns the suggestions with the marked and the typed time, in order. Without contact to the office it
@@ -310,7 +312,7 @@ func (e *editor) turnDay(direction int) {
 		slices.Reverse(days)
 	}
 
-	if free := e.firstFree(days, query.hour); free != nil {
+	if free := e.firstFree(days, query.hours()); free != nil {
 		e.when.typedAt = 0
 		e.markTime(free[0])
 	} else {

@@ -55,5 +55,5 @@ func (e *editor) hasFreeTime(date calendar.Date) bool {
 	case e.form.length != "": // firstFree passes over a day without a fitting offered time
 		return len(e.fittingOn(date)) > 0
 	}
-	return e.firstFree([]calendar.Date{date}, 0) != nil
+	return e.firstFree([]calendar.Date{date}, fromHour(0)) != nil
 }
