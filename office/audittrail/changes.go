@@ -3,6 +3,7 @@ package audittrail
 import (
 	"slices"
 
+	"okienko/office/booking"
 	"okienko/office/history"
 	"okienko/office/machines"
 	"okienko/office/people"
@@ -36,6 +37,11 @@ var automaticCommands = []namedCommand{
 // IsChange reports whether an entry records something that a person changed. It is false for daily
 // work at desks, for searches and exports, and for automatic commands.
 func IsChange(e queue.Traced) bool {
+	// An erasure is no daily work, and the office must be able to show that it has met the request.
+	if e.What == (booking.ErasePersonalData{}).Kind() {
+		return true
+	}
+
 	switch KindOf(e) {
 	case OfTickets, OfDesks, OfSignIns, OfLooks:
 		return false

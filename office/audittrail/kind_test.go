@@ -19,3 +19,11 @@ func TestKinds(t *testing.T) {
 		}
 	}
 }
+
+func TestAnErasureIsAChangeButABookingIsDailyWork(t *testing.T) {
+	for what, want := range map[string]bool{"erase_personal_data": true, "book_by_staff": false} {
+		if got := audittrail.IsChange(queue.Traced{What: what, About: "booking/1f"}); got != want {
+			t.Errorf("%s: got %t, want %t", what, got, want)
+		}
+	}
+}

@@ -153,8 +153,12 @@ func (pb *pageBuilder) addErasureTick(c *content, b booking.Booking) {
 		}
 	})
 
-	when := calendartext.FormatDate(s.Bookings.Zone.Date(b.At)) + " " + s.FormatTime(b.At)
-	tick.Text = s.Join(phrase.Literal(when), c.rows[c.index(string(b.ID))].Text)
+	tick.Text = s.Join(phrase.Literal(dateAndTime(s, b)), c.rows[c.index(string(b.ID))].Text)
+}
+
+// dateAndTime identifies an appointment in the form.
+func dateAndTime(s session.Session, b booking.Booking) string {
+	return calendartext.FormatDate(s.Bookings.Zone.Date(b.At)) + " " + s.FormatTime(b.At)
 }
 
 // addErasureEffects says what the resident would lose, what is erased, and what remains for how long.
@@ -165,8 +169,10 @@ func (pb *pageBuilder) addErasureEffects(all []booking.Booking) {
 	if slices.ContainsFunc(all, isComing) {
 		pb.Warning(phrase.T("diary.erasure.coming"))
 	}
-	if slices.ContainsFunc(all, isUntold) {
-		pb.Warning(phrase.T("diary.erasure.untold"))
+	for _, b := range all {
+		if isUntold(b) {
+			pb.Warning(phrase.T("diary.erasure.untold", "When", dateAndTime(s, b)))
+		}
 	}
 	pb.Body(phrase.T("diary.erasure.erases"))
 

@@ -5,7 +5,9 @@ import (
 
 	"okienko/internal/status/feed"
 	"okienko/office/booking"
+	"okienko/office/calendar"
 	"okienko/office/feature"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -99,4 +101,16 @@ func TestErasureIsNotOfferedBelowItsLevel(t *testing.T) {
 	if _, isOffered := c.Page(c.s).Item(EraseID); isOffered {
 		t.Error("the button is offered")
 	}
+}
+
+func TestTheWarningNamesTheVisitWhoseHolderMustBeTold(t *testing.T) {
+	c, _, _, _ := withNowaks(t)
+	closure := plan.CalendarEntry{ID: "closed", What: plan.Closed, Who: plan.Subjects{Office: true}}
+	friday := c.office.Bookings.Zone.Date(at(15, 10))
+	closure.When = calendar.Between(friday, friday)
+	c.give(queue.SaveEntry{Entry: closure})
+
+	c.search("Nowak")
+	c.press(EraseID)
+	c.sees("booked for 15.01.2027 10:00", "!booked for 12.01")
 }
