@@ -11,6 +11,7 @@ import (
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/calendar"
+	"okienko/office/history"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -23,7 +24,7 @@ var start = queue.At(time.Date(2026, time.November, 23, 8, 0, 0, 0, time.UTC))
 // not, with late and reordered repeats.
 func walk(t *rapid.T) []office.Envelope { return walkWith(t, true) }
 
-// walkWith leaves out families and corrections, unless withRare is set.
+// walkWith leaves out families, corrections and the beginning of statistics, unless withRare is set.
 func walkWith(t *rapid.T, withRare bool) []office.Envelope {
 	w := walker{now: start, seq: map[string]uint64{}}
 	w.setUp()
@@ -41,6 +42,10 @@ func walkWith(t *rapid.T, withRare bool) []office.Envelope {
 		}
 		if withRare && rapid.IntRange(0, 4).Draw(t, "corrects") == 4 {
 			w.send("desk", w.correction(t))
+		}
+		if withRare && rapid.IntRange(0, 29).Draw(t, "begins statistics") == 29 {
+			date := rapid.SampledFrom([]string{"", "2026-11-23", "2026-11-25", "25.11"}).Draw(t, "first counted day")
+			w.send("admin", history.BeginStatistics{Date: date})
 		}
 		w.send(rapid.SampledFrom([]string{"kiosk", "desk", "hall"}).Draw(t, "client"), w.command(t))
 	}
