@@ -56,6 +56,9 @@ func eachField(name string, v reflect.Value, f func(string, reflect.Value)) {
 			if field == "Version" || field == "CalendarVersion" {
 				continue // the office counts them
 			}
+			if field == "Displaces" {
+				continue // it means nothing without a season; see TestASeasonalServiceDisplacesATileOnlyInItsSeason
+			}
 			if field == "ByDesk" {
 				continue // it records who made a block, and adopting a plan ignores a change of it alone
 			}
