@@ -45,6 +45,15 @@ func BenchmarkYear(b *testing.B) {
 		ticket := audittrail.Filter{Ticket: "AA012", From: changes.From, To: changes.To}
 		b.Run("history_of_ticket", func(b *testing.B) { measureFirstPage(b, w, ticket) })
 
+		// These searches include the tickets, and cover more days than a member reads for one page.
+		everything := audittrail.Filter{From: changes.From, To: changes.To}
+		b.Run("history_of_all", func(b *testing.B) { measureFirstPage(b, w, everything) })
+
+		byClerk := everything
+		byClerk.Person = string(o.plan().People[1].ID)
+		byClerk.Name = o.plan().People[1].Name
+		b.Run("history_of_person", func(b *testing.B) { measureFirstPage(b, w, byClerk) })
+
 		measureStatistics(b, o, w)
 	})
 }

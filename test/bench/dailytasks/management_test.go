@@ -6,13 +6,18 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/displaced"
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup"
+	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/listform"
 	"okienko/apps/admin/listimport"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/diary"
+	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
+	"okienko/office/booking"
 	"okienko/office/signage"
 )
 
@@ -38,6 +43,18 @@ func (m management) after(msgs ...flow.Msg) management {
 	for _, msg := range msgs {
 		m.model, m.intents = flow.Update(m.model, msg)
 		m.page = m.model.Page()
+	}
+	return m
+}
+
+// sendTo applies the commands that the last message has caused to an office, and returns the window
+// after the answers.
+func (m management) sendTo(o *testOffice) management {
+	for _, intent := range m.intents {
+		if send, ok := intent.(feed.Send); ok {
+			answer := feed.Answered{Tag: send.Tag, Answer: o.do(send.Command)}
+			m = m.after(feed.Update{State: o.State, Now: o.Now}, answer)
+		}
 	}
 	return m
 }
@@ -90,6 +107,73 @@ func BenchmarkDiaryLetter(b *testing.B) {
 	})
 }
 
+// BenchmarkErasure opens the form of erasure beside the results of a search by surname, and erases
+// one appointment's personal data.
+func BenchmarkErasure(b *testing.B) {
+	eachOffice(b, func(b *testing.B, o *testOffice) {
+		answer := session.Answer{Names: make(map[booking.ID]string)}
+		for _, c := range o.booked[:o.size] { // a larger office has more namesakes
+			answer.Found = append(answer.Found, c.Booking)
+			answer.Names[c.Booking] = "Nowak"
+		}
+
+		asking := openManagement(o).at(section.Appointments).after(
+			page.Typed{ID: diary.SearchID, Text: "Nowak"},
+			page.Pressed{ID: "enter"},
+		)
+		for _, intent := range asking.intents {
+			if find, ok := intent.(session.Find); ok {
+				answer.Tag = find.Tag
+			}
+		}
+		results := asking.after(answer)
+		erased := answer.Found[0]
+
+		var changed *testOffice
+		measureAfter(b, func() { changed = o.clone(b) }, func() {
+			results.after(
+				page.Pressed{ID: diary.EraseID},
+				page.Pressed{ID: diary.EraseTickPrefix + string(erased)},
+				page.Pressed{ID: diary.EraseConfirmID},
+			).sendTo(changed)
+		})
+		if got, _ := changed.State.Bookings.Booking(erased); got.HasPersonalData() {
+			b.Error("the appointment still has its personal data")
+		}
+	})
+}
+
+// datedHours are the first offer's new hours on Mondays. They apply from the week after next.
+var datedHours = page.Typed{ID: "appointments[0].hours.mon", Text: "9-11"}
+
+// beginDatedOffer returns the first offer's form with a first day, and hours that lack their last letter.
+func beginDatedOffer(o *testOffice) management {
+	return openManagement(o).at(section.Services).after(
+		page.Pressed{ID: listform.TabID + forms.OffersPart},
+		page.Typed{ID: "appointments[0].from", Text: "7.12"},
+		page.Typed{ID: datedHours.ID, Text: "9-1"},
+	)
+}
+
+func BenchmarkDatedOfferLetter(b *testing.B) {
+	eachOffice(b, func(b *testing.B, o *testOffice) {
+		m := measureInput(b, beginDatedOffer(o), datedHours)
+		if _, asks := m.page.Block("who_follows"); !asks {
+			b.Errorf("the page %q does not ask which services get the new hours", m.page.Name)
+		}
+	})
+}
+
+func BenchmarkDatedOfferReview(b *testing.B) {
+	eachOffice(b, func(b *testing.B, o *testOffice) {
+		m := measureInput(b, beginDatedOffer(o).after(datedHours), page.Pressed{ID: "changes"})
+		m.wantRows(b, "what", 1)
+		if text := fmt.Sprint(m.page.Blocks()); !strings.Contains(text, "7.12.2026") {
+			b.Errorf("the review does not name the first day: %s", text)
+		}
+	})
+}
+
 // closureDays are the days of a closure of the whole office, from Tuesday to Friday next week.
 var closureDays = page.Typed{ID: "days", Text: "1-4.12"}
 
@@ -121,6 +205,35 @@ func BenchmarkContentList(b *testing.B) {
 	})
 }
 
+// BenchmarkContentListOfEqualScreens opens the list in an office whose screens all show every item.
+func BenchmarkContentListOfEqualScreens(b *testing.B) {
+	eachOffice(b, func(b *testing.B, o *testOffice) {
+		s := &o.State.Signage
+		for i := range s.Screens {
+			s.Screens[i].Settings = s.Screens[0].Settings
+		}
+		for i := range s.Items {
+			s.Items[i].Live.Audience = signage.Audience{Everywhere: true}
+		}
+
+		m := measureInput(b, openManagement(o), page.Pressed{ID: string(section.Content)})
+		m.wantRows(b, "items", len(s.Items))
+	})
+}
+
+// BenchmarkPasteNotice pastes an announcement with a date into a new notice.
+func BenchmarkPasteNotice(b *testing.B) {
+	const text = "W piątek 4 grudnia od 8:00 do 14:00 nie będzie wody przy ulicy Długiej."
+	pasted := content.Pasted{Text: "Przerwa w dostawie wody\n\n" + text}
+	eachOffice(b, func(b *testing.B, o *testOffice) {
+		form := openManagement(o).at(section.Content).after(page.Pressed{ID: "new"})
+		m := measureInput(b, form, page.Pressed{ID: "paste"}, pasted)
+		if field, _ := m.page.Block("text"); !strings.Contains(field.Value, text) {
+			b.Errorf("got the text %q, want %q", field.Value, text)
+		}
+	})
+}
+
 // BenchmarkPublish presses "Publish" for a new notice, and shows the list with the office's answer.
 func BenchmarkPublish(b *testing.B) {
 	eachOffice(b, func(b *testing.B, o *testOffice) {
@@ -133,13 +246,7 @@ func BenchmarkPublish(b *testing.B) {
 		var m management
 		var changed *testOffice
 		measureAfter(b, func() { changed = o.clone(b) }, func() {
-			m = form.after(page.Pressed{ID: "end_month"})
-			for _, intent := range m.intents {
-				if send, ok := intent.(feed.Send); ok {
-					answer := feed.Answered{Tag: send.Tag, Answer: changed.do(send.Command)}
-					m = m.after(feed.Update{State: changed.State, Now: o.Now}, answer)
-				}
-			}
+			m = form.after(page.Pressed{ID: "end_month"}).sendTo(changed)
 		})
 
 		items := changed.State.Signage.Items

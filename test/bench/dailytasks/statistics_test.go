@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"io"
 	"testing"
+	"time"
 
 	"okienko/apps/admin/flow/saving"
 	"okienko/apps/admin/flow/section"
@@ -15,6 +16,8 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
+	"okienko/office/calendar"
+	"okienko/office/history"
 	"okienko/office/queue"
 	"okienko/office/stats"
 )
@@ -27,6 +30,7 @@ type figuresWindow struct {
 	model  statistics.Model
 
 	visits   int             // in the figures that the member has sent last
+	earlier  int             // the visits of the period that those figures are compared with
 	document screen.Document // the last one exported
 }
 
@@ -42,6 +46,7 @@ func (w *figuresWindow) send(msg any) {
 				w.b.Fatal(err)
 			}
 			w.visits = counted.Reports[0].All.Issued
+			w.earlier = counted.Reports[len(counted.Reports)-1].All.Issued
 			w.send(counted)
 		case page.ChooseFile:
 			w.send(page.FileChosen{ID: intent.ID, Path: intent.Name})
@@ -53,7 +58,16 @@ func (w *figuresWindow) send(msg any) {
 	}
 }
 
-// measureStatistics measures the page with the past year's figures, and its exports.
+// show chooses a period, and builds the page with its figures.
+func (w figuresWindow) show(b *testing.B, from, to calendar.Date) figuresWindow {
+	w.b = b
+	w.send(page.Picked{ID: "period", Row: from.String() + "/" + to.String()})
+	w.model.Page(w.env)
+	return w
+}
+
+// measureStatistics measures the page with the figures of a year and of a month, and the exports. It
+// ends by choosing a first day for the office's statistics.
 func measureStatistics(b *testing.B, o *testOffice, member *clustertest.Window) {
 	opened := figuresWindow{b: b, member: member, model: statistics.New()}
 	opened.env = section.Env{NavItem: section.Statistics, Lang: "pl", Zone: warsaw, Now: o.Now}
@@ -62,16 +76,22 @@ func measureStatistics(b *testing.B, o *testOffice, member *clustertest.Window) 
 	opened.send(section.Open{NavItem: section.Statistics})
 
 	showYear := func(b *testing.B) figuresWindow {
-		w := opened
-		w.b = b
-		w.send(page.Picked{ID: "period", Row: firstDay.String() + "/" + today.String()})
-		w.model.Page(w.env)
+		w := opened.show(b, firstDay, today)
 		if want := businessDays * usualVisits * int(o.size); w.visits != want {
 			b.Fatalf("got %d visits, want %d", w.visits, want)
 		}
 		return w
 	}
 	b.Run("statistics", func(b *testing.B) { measure(b, func() { showYear(b) }) })
+
+	b.Run("statistics_of_month", func(b *testing.B) {
+		october := calendar.Date{Year: 2026, Month: time.October, Day: 1}
+		measure(b, func() {
+			if w := opened.show(b, october, october.AddDays(30)); w.visits == 0 || w.earlier == 0 {
+				b.Fatalf("got %d visits, and %d in the month before", w.visits, w.earlier)
+			}
+		})
+	})
 
 	export := func(button string, write func(io.Writer, screen.Document) error) {
 		b.Run(button, func(b *testing.B) {
@@ -91,5 +111,20 @@ func measureStatistics(b *testing.B, o *testOffice, member *clustertest.Window) 
 	export("pdf", func(to io.Writer, d screen.Document) error {
 		noFooter := func(int, int) phrase.Text { return phrase.Text{} }
 		return report.PDF(to, d, "pl", o.Now.Time(), noFooter, translate)
+	})
+
+	b.Run("statistics_from_first_day", func(b *testing.B) {
+		const trialDays = 5 // the business days of the first week
+		member.Must(history.BeginStatistics{Date: firstDay.AddDays(7).String()})
+		begun := opened
+		begun.b = b
+		begun.send(feed.Update{State: member.State(), Now: o.Now})
+
+		measure(b, func() {
+			want := (businessDays - trialDays) * usualVisits * int(o.size)
+			if got := begun.show(b, firstDay, today).visits; got != want {
+				b.Fatalf("got %d visits, want %d", got, want)
+			}
+		})
 	})
 }
