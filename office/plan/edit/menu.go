@@ -34,29 +34,38 @@ func Tiles(menu []plan.MenuItem) map[plan.ServiceID]bool {
 // TilePlace returns the names of the groups that lead to a service's tile, outermost first; there
 // are none for the first page. It returns false if the service has no tile.
 func TilePlace(menu []plan.MenuItem, id plan.ServiceID) (groups []plan.Names, found bool) {
-	for i := range menu {
-		item := &menu[i]
-		if item.Service == id {
-			return nil, true
-		}
-		if below, found := TilePlace(item.Items, id); found {
-			return append([]plan.Names{item.Name}, below...), true
-		}
-	}
-	return nil, false
+	groups, found = TilePlaces(menu)[id]
+	return groups, found
 }
 
-// addTile adds a tile after the other services of a page and before its groups. If all pages are
-// full, it moves a department into a group of its own.
-func addTile(p *plan.Plan, index departmentIndex, service plan.Service) {
-	// Of the pages that have room, take the one with the most tiles of the service's department.
-	var best *[]plan.MenuItem
+// TilePlaces returns the result of [TilePlace] for every service that has a tile.
+func TilePlaces(menu []plan.MenuItem) map[plan.ServiceID][]plan.Names {
+	places := make(map[plan.ServiceID][]plan.Names)
+	var addPage func(page []plan.MenuItem, groups []plan.Names)
+	addPage = func(page []plan.MenuItem, groups []plan.Names) {
+		for i := range page {
+			item := &page[i]
+			if _, isKnown := places[item.Service]; !isKnown {
+				places[item.Service] = groups
+			}
+			if len(item.Items) > 0 {
+				addPage(item.Items, append(slices.Clip(groups), item.Name))
+			}
+		}
+	}
+	addPage(menu, nil)
+	return places
+}
+
+// bestPage returns, of the pages that have room, the one with the most tiles of a department. It
+// returns nil if all suitable pages are full.
+func bestPage(p *plan.Plan, index departmentIndex, id plan.DepartmentID) (best *[]plan.MenuItem) {
 	bestCount := -1
 	for i, page := range pages(&p.Menu) {
 		if len(*page) >= plan.MaxTiles {
 			continue
 		}
-		n := countTiles(index, *page, service.Department)
+		n := countTiles(index, *page, id)
 		if n <= bestCount {
 			continue
 		}
@@ -66,8 +75,13 @@ func addTile(p *plan.Plan, index departmentIndex, service plan.Service) {
 			bestCount = n
 		}
 	}
+	return best
+}
 
-	tile := plan.MenuItem{Service: service.ID}
+// addTile adds a tile to a page from [bestPage], after its other services and before its groups. If
+// that page is nil, it moves a department into a group of its own.
+func addTile(p *plan.Plan, index departmentIndex, best *[]plan.MenuItem, id plan.ServiceID) {
+	tile := plan.MenuItem{Service: id}
 	if best != nil {
 		*best = slices.Insert(slices.Clone(*best), trailingGroupsStart(*best), tile)
 		return
@@ -79,7 +93,7 @@ func addTile(p *plan.Plan, index departmentIndex, service plan.Service) {
 		if isOneDepartment(index, *page) {
 			continue
 		}
-		isPlaced := groupDepartment(p, index, page, service)
+		isPlaced := groupDepartment(p, index, page, id)
 		if isPlaced {
 			return
 		}
@@ -105,33 +119,40 @@ func isOneDepartment(index departmentIndex, page []plan.MenuItem) bool {
 // groupDepartment adds a service to a full page by grouping it with the other tiles of its
 // department. If there are none, it makes space by grouping the department with the most tiles. It
 // reports whether it succeeded.
-func groupDepartment(p *plan.Plan, index departmentIndex, page *[]plan.MenuItem, service plan.Service) bool {
-	tile := plan.MenuItem{Service: service.ID}
-	if countTiles(index, *page, service.Department) > 0 {
-		*page = grouped(p, *page, service.Department, tile)
+func groupDepartment(p *plan.Plan, index departmentIndex, page *[]plan.MenuItem, service plan.ServiceID) bool {
+	tile := plan.MenuItem{Service: service}
+	if countTiles(index, *page, index[service]) > 0 {
+		*page = grouped(p, index, *page, index[service], tile)
 		return true
+	}
+
+	counts := make(map[plan.DepartmentID]int)
+	for _, item := range *page {
+		if department, ok := index[item.Service]; ok {
+			counts[department]++
+		}
 	}
 
 	var largest plan.DepartmentID
 	most := 1 // grouping a single tile would make no space
-	for _, d := range p.Departments {
-		if n := countTiles(index, *page, d.ID); n > most {
-			largest = d.ID
-			most = n
+	for i := range p.Departments {
+		if id := p.Departments[i].ID; counts[id] > most {
+			largest = id
+			most = counts[id]
 		}
 	}
 	if most == 1 {
 		return false
 	}
 
-	rest := grouped(p, *page, largest)
+	rest := grouped(p, index, *page, largest)
 	*page = slices.Insert(rest, trailingGroupsStart(rest), tile)
 	return true
 }
 
 // grouped returns page with a department's tiles moved into a new group that is named after the
 // department. The tiles in more are added to that group.
-func grouped(p *plan.Plan, page []plan.MenuItem, id plan.DepartmentID, more ...plan.MenuItem) []plan.MenuItem {
+func grouped(p *plan.Plan, index departmentIndex, page []plan.MenuItem, id plan.DepartmentID, more ...plan.MenuItem) []plan.MenuItem {
 	d, _ := p.Department(id)
 	group := plan.MenuItem{Name: d.Brief()}
 	if group.Name.Main() == "" { // nobody has named it yet
@@ -140,7 +161,7 @@ func grouped(p *plan.Plan, page []plan.MenuItem, id plan.DepartmentID, more ...p
 
 	var rest []plan.MenuItem
 	for _, item := range page {
-		if s, ok := p.Service(item.Service); ok && s.Department == id {
+		if department, ok := index[item.Service]; ok && department == id {
 			group.Items = append(group.Items, item)
 		} else {
 			rest = append(rest, item)

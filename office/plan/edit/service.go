@@ -32,11 +32,20 @@ func StaffService(p *plan.Plan, id plan.ServiceID) {
 func AddTiles(p *plan.Plan, ids ...plan.ServiceID) {
 	index := indexDepartments(p)
 	hasTile := Tiles(p.Menu)
+
+	var page *[]plan.MenuItem // where the previous tile went, if that page had room
+	var department plan.DepartmentID
 	for _, id := range ids {
-		if !hasTile[id] {
-			service, _ := p.Service(id)
-			addTile(p, index, service)
+		if hasTile[id] {
+			continue
 		}
+
+		// A page that has just gained a tile of a department stays its best page while it has room.
+		if page == nil || index[id] != department || len(*page) >= plan.MaxTiles {
+			department = index[id]
+			page = bestPage(p, index, department)
+		}
+		addTile(p, index, page, id)
 	}
 }
 

@@ -1,6 +1,7 @@
 package edit_test
 
 import (
+	"fmt"
 	"reflect"
 	"testing"
 
@@ -218,4 +219,28 @@ func TestWhoMayServeANewService(t *testing.T) {
 			t.Errorf("%s: %v, want %v", name, got, c.want)
 		}
 	}
+}
+
+func TestTilesAddedTogetherLieAsIfAddedOneByOne(t *testing.T) {
+	property.Check(t, func(t *rapid.T) {
+		together := plantest.Any(t)
+		var ids []plan.ServiceID
+		for range rapid.IntRange(1, 12).Draw(t, "runs") {
+			department := rapid.SampledFrom(together.Departments).Draw(t, "department").ID
+			for range rapid.IntRange(1, 10).Draw(t, "services") {
+				id := plan.ServiceID(fmt.Sprint("added-", len(ids)))
+				together.Services = append(together.Services, plan.Service{ID: id, Department: department})
+				ids = append(ids, id)
+			}
+		}
+
+		oneByOne := edit.Clone(together)
+		for _, id := range ids {
+			edit.AddTiles(&oneByOne, id)
+		}
+		edit.AddTiles(&together, ids...)
+		if !reflect.DeepEqual(together.Menu, oneByOne.Menu) {
+			t.Fatalf("got the menu %v, want %v", together.Menu, oneByOne.Menu)
+		}
+	})
 }

@@ -17,9 +17,10 @@ import (
 
 // movedTiles returns a change for each service whose tile was added, moved or removed.
 func (c comparison) movedTiles() (all []Change) {
+	oldPlaces, newPlaces := edit.TilePlaces(c.old.Menu), edit.TilePlaces(c.new.Menu)
 	for i, s := range c.new.Services {
-		oldGroups, had := edit.TilePlace(c.old.Menu, s.ID)
-		newGroups, has := edit.TilePlace(c.new.Menu, s.ID)
+		oldGroups, had := oldPlaces[s.ID]
+		newGroups, has := newPlaces[s.ID]
 		if had == has && slices.Equal(oldGroups, newGroups) {
 			continue
 		}
