@@ -3,6 +3,7 @@ package booking
 import (
 	"slices"
 
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -12,9 +13,14 @@ func (s *State) ProposeNewPlaces(q *queue.State, previous *plan.Plan) {
 	s.proposeNewPlaces(q, previous)
 }
 
+// Free returns the free times that the waiting list finds for a search.
+func (r *Searcher) Free(search Search, date calendar.Date) []queue.Moment {
+	return r.free(search, date)
+}
+
 // ProposeNewPlacesNaively does the same without any shortcut. It searches every day under both
 // plans, and among the bookings of the whole office. Each new time gets a proposer of its own, which
-// remembers nothing and takes the office for one team.
+// remembers nothing, takes the office for one team, and takes no two services to be alike.
 func (s *State) ProposeNewPlacesNaively(q *queue.State, previous *plan.Plan) {
 	office := &team{}
 	oneTeam := make(teams)
@@ -32,6 +38,9 @@ func (s *State) ProposeNewPlacesNaively(q *queue.State, previous *plan.Plan) {
 				}
 				if p := s.newProposer(q, waitlistPosition{}, q.Now); p != nil {
 					p.teams = oneTeam
+					for _, b := range s.Bookings {
+						p.firstAlike[b.Service] = b.Service
+					}
 					p.propose(at)
 				}
 			}

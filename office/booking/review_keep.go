@@ -20,13 +20,15 @@ import (
 func (s *State) Keep(q *queue.State, before *plan.Plan) (kept []Booking) {
 	s.OutlastOffers(q, before) // these stand anyway
 
+	days := indexedDays(&q.Plan)
 	for _, date := range s.comingDates(q.Now) {
-		displaced := s.newlyDisplaced(q, before, date)
+		displaced := s.newlyDisplaced(q, days, before, date)
 		if displaced == nil {
 			continue
 		}
 
-		sched := s.schedule(&q.Plan, date, func(Booking) bool { return true })
+		sched := s.emptySchedule(&q.Plan, days.On(date))
+		s.fill(sched, func(Booking) bool { return true })
 		for _, old := range displaced {
 			b, canBeKept := sched.asKept(q, old)
 			if !canBeKept {
@@ -44,8 +46,8 @@ func (s *State) Keep(q *queue.State, before *plan.Plan) (kept []Booking) {
 }
 
 // newlyDisplaced returns the appointments of a date that a review would withdraw: either now, or
-// later because of a new closure or absence without an end date.
-func (s *State) newlyDisplaced(q *queue.State, before *plan.Plan, date calendar.Date) (list []Booking) {
+// later because of a new closure or absence without an end date. days are those of q.Plan.
+func (s *State) newlyDisplaced(q *queue.State, days plan.Days, before *plan.Plan, date calendar.Date) (list []Booking) {
 	var was, willBe []Seat // made when first needed; all lists have the same bookings in the same order
 	losesDesk := func(i int) bool {
 		if was == nil {
@@ -55,7 +57,7 @@ func (s *State) newlyDisplaced(q *queue.State, before *plan.Plan, date calendar.
 		return was[i].Desk != "" && willBe[i].Desk == ""
 	}
 
-	for i, seat := range s.SeatsAt(&q.Plan, date, q.Now) {
+	for i, seat := range s.seatsAt(days, date, q.Now) {
 		if seat.Withdrawn || seat.Phase == Arrived || seat.At < q.Now {
 			continue
 		}

@@ -28,8 +28,9 @@ func (s *State) OutlastOffers(q *queue.State, before *plan.Plan) {
 		return
 	}
 
+	days := indexedDays(&q.Plan)
 	for _, date := range s.comingDates(q.Now.Add(-day)) { // a visit under way still takes its desk
-		s.outlastOn(q, before.Appointments, date)
+		s.outlastOn(q, days, before.Appointments, date)
 	}
 }
 
@@ -45,16 +46,16 @@ func seatAlike(a, b plan.Offer) bool {
 
 // outlastOn marks as OutsideOffers the appointments of a date that have a desk under oldOffers, and
 // none under the plan's offers. For example, if the offer now ends at 12:00 instead of 15:00, an
-// appointment at 14:00 stays valid.
-func (s *State) outlastOn(q *queue.State, oldOffers []plan.Offer, date calendar.Date) {
+// appointment at 14:00 stays valid. days are those of q.Plan.
+func (s *State) outlastOn(q *queue.State, days plan.Days, oldOffers []plan.Offer, date calendar.Date) {
 	// SeatsAt lists the same bookings in the same order under any plan, so its results share their indexes.
-	byNewOffers := s.SeatsAt(&q.Plan, date, q.Now) // before any is marked
+	byNewOffers := s.seatsAt(days, date, q.Now) // before any is marked
 	losesDesk := func(seat Seat) bool { return seat.Desk == "" && !seat.Withdrawn && !seat.OutsideOffers }
 	if !slices.ContainsFunc(byNewOffers, losesDesk) {
 		return
 	}
 
-	day := q.Plan.On(date)
+	day := days.On(date)
 	planWithOldOffers := q.Plan
 	planWithOldOffers.Appointments = oldOffers
 
@@ -72,7 +73,7 @@ func (s *State) outlastOn(q *queue.State, oldOffers []plan.Offer, date calendar.
 	// changes.
 	for count := 0; count != len(marked); {
 		count = len(marked)
-		for i, seat := range s.SeatsAt(&q.Plan, date, q.Now) {
+		for i, seat := range s.seatsAt(days, date, q.Now) {
 			if seat.Desk != "" {
 				continue
 			}
@@ -100,9 +101,14 @@ func (s *State) isInReceptionHours(day plan.Day, b Booking) bool {
 // OutsideOffers counts the future appointments that stay valid although p no longer offers their
 // time.
 func (s *State) OutsideOffers(p *plan.Plan, now queue.Moment) (count int) {
+	days := indexedDays(p)
 	for _, date := range s.comingDates(now) {
-		day := p.On(date).Certain()
-		for _, seat := range s.SeatsAt(p, date, now) {
+		if !slices.ContainsFunc(s.On(date), func(b Booking) bool { return b.OutsideOffers }) {
+			continue
+		}
+
+		day := days.On(date).Certain()
+		for _, seat := range s.seatsAt(days, date, now) {
 			hours := s.Zone.Hours(seat.Booking)
 			isOutside := func(id plan.ServiceID) bool { return !day.Appointments(id).Holds(hours.From, hours.To) }
 			isValid := seat.Desk != "" && !seat.Withdrawn

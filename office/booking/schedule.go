@@ -26,7 +26,6 @@ type schedule struct {
 
 	covers   func(plan.ServiceID) bool // if set, fill leaves out the bookings that have no such service
 	isFilled bool                      // set by State.fillFor
-	index    *planIndex                // optional; worth making for a schedule with many services
 
 	services map[plan.ServiceID]*serviceDay // cache of serviceOf
 	pools    []*pool                        // cache of poolOf
@@ -44,8 +43,10 @@ type visit struct {
 
 // serviceDay is when a service is open on one date, and how it is offered.
 type serviceDay struct {
+	id        plan.ServiceID
 	hours     plan.PlannedHours
 	offers    []*plan.Offer // the plan's offers that include it
+	filled    []plan.Offer  // cache of State.offersFor
 	offerDays []*offerDay   // cache of offerOf
 }
 
@@ -62,6 +63,9 @@ type shift struct {
 	hours calendar.Span // zero if it is away all day
 	isOwn bool          // it does not merely stand in
 }
+
+// indexedDays returns the days of a plan, for work on the bookings of many dates.
+func indexedDays(p *plan.Plan) plan.Days { return plan.Days{Plan: p}.Indexed() }
 
 // emptySchedule returns a schedule for day that has no visits yet.
 func (s *State) emptySchedule(p *plan.Plan, day plan.Day) *schedule {
@@ -90,16 +94,21 @@ func (s *State) fill(sched *schedule, include func(Booking) bool) {
 	var certain *schedule // the day without such entries, made when first needed
 	bookings := s.On(sched.day.Date)
 	if sched.covers == nil {
-		sched.visits = slices.Grow(sched.visits, len(bookings))
 		sched.indexFor(bookings)
 	}
+
+	// Visits are large, so they are counted before room is made for them.
+	var included []*Booking
 	for i := range bookings {
 		b := &bookings[i]
 		isCovered := sched.covers == nil || b.anyService(sched.covers)
-		if !isCovered || !include(*b) {
-			continue
+		if isCovered && include(*b) {
+			included = append(included, b)
 		}
+	}
+	sched.visits = slices.Grow(sched.visits, len(included))
 
+	for _, b := range included {
 		v := sched.visit(*b)
 		if len(v.desks) == 0 && !b.Withdrawn && !sched.day.IsCertain() {
 			if certain == nil {
@@ -120,12 +129,13 @@ func (sched *schedule) visit(b Booking) visit {
 	}
 
 	v := visit{Booking: b}
-	sched.addOffered(&v, b.Service)
+	hours := sched.zone.Hours(b)
+	sched.addOffered(&v, b.Service, hours)
 
 	// A desk must also suit each additional service, and match the desk that staff have chosen.
 	for _, id := range b.Also.used() {
 		other := visit{Booking: b}
-		sched.addOffered(&other, id)
+		sched.addOffered(&other, id, hours)
 		v.intersectDesks(other)
 	}
 
@@ -135,26 +145,20 @@ func (sched *schedule) visit(b Booking) visit {
 	return v
 }
 
-// addOffered adds to v the desks that the offers have for one of its services.
-func (sched *schedule) addOffered(v *visit, id plan.ServiceID) {
-	hours := sched.zone.Hours(v.Booking)
+// addOffered adds to v the desks that the offers have for one of its services at its hours.
+func (sched *schedule) addOffered(v *visit, id plan.ServiceID, hours calendar.Span) {
 	service := sched.serviceOf(id)
 	if !service.hours.Open.Holds(hours.From, hours.To) {
 		return
 	}
 
 	for _, offer := range service.offers {
-		if sched.isBookable(offer, id, hours, v.OutsideOffers) {
-			v.addDesks(sched.shiftsFor(offer, id), hours)
-		}
+		sched.addDesksOf(v, offer, service, hours)
 	}
 
 	// If all offers of the service have been removed since v was booked, any of its desks will do.
 	if v.OutsideOffers && len(service.offers) == 0 {
-		anyDesk := &plan.Offer{Services: []plan.ServiceID{id}}
-		if sched.isBookable(anyDesk, id, hours, v.OutsideOffers) {
-			v.addDesks(sched.shiftsFor(anyDesk, id), hours)
-		}
+		sched.addDesksOf(v, &plan.Offer{Services: []plan.ServiceID{id}}, service, hours)
 	}
 }
 
@@ -174,21 +178,24 @@ func (v *visit) addDesks(shifts []shift, hours calendar.Span) {
 	}
 }
 
-// isBookable reports whether offer's bookable hours for a service contain hours. With
-// outsideOffers, it is enough that the service could be booked then by an offer for all its opening
-// hours.
-func (sched *schedule) isBookable(offer *plan.Offer, id plan.ServiceID, hours calendar.Span, outsideOffers bool) bool {
-	if sched.offerOf(offer, id).bookable.Holds(hours.From, hours.To) {
-		return true
+// addDesksOf adds to v the desks that offer has for a service, if its bookable hours contain v's hours.
+// If v is OutsideOffers, it is enough that the service could be booked then by an offer for all its
+// opening hours.
+func (sched *schedule) addDesksOf(v *visit, offer *plan.Offer, service *serviceDay, hours calendar.Span) {
+	isBookable := sched.offerOf(offer, service).bookable.Holds(hours.From, hours.To)
+	if !isBookable && v.OutsideOffers {
+		isBookable = sched.day.Bookable(plan.Offer{WhenOpen: true}, service.id).Holds(hours.From, hours.To)
 	}
-	return outsideOffers && sched.day.Bookable(plan.Offer{WhenOpen: true}, id).Holds(hours.From, hours.To)
+	if isBookable {
+		v.addDesks(sched.shiftsFor(offer, service), hours)
+	}
 }
 
 // serviceOf returns a service on the schedule's day.
 func (sched *schedule) serviceOf(id plan.ServiceID) *serviceDay {
 	service := sched.services[id]
 	if service == nil {
-		service = &serviceDay{hours: sched.day.PlannedHours(id), offers: sched.offersWith(id)}
+		service = &serviceDay{id: id, hours: sched.day.PlannedHours(id), offers: sched.day.OffersWith(id)}
 		sched.services[id] = service
 	}
 	return service
@@ -197,104 +204,44 @@ func (sched *schedule) serviceOf(id plan.ServiceID) *serviceDay {
 // hoursOf returns a service's planned hours on the schedule's day.
 func (sched *schedule) hoursOf(id plan.ServiceID) plan.PlannedHours { return sched.serviceOf(id).hours }
 
-// offersWith returns the plan's offers that include a service.
-func (sched *schedule) offersWith(id plan.ServiceID) (offers []*plan.Offer) {
-	if sched.index != nil {
-		return sched.index.offers[id]
-	}
-
-	for i := range sched.plan.Appointments {
-		if offer := &sched.plan.Appointments[i]; slices.Contains(offer.Services, id) {
-			offers = append(offers, offer)
-		}
-	}
-	return offers
-}
-
 // offerOf returns when and where offer has a service on the schedule's day.
-func (sched *schedule) offerOf(offer *plan.Offer, id plan.ServiceID) *offerDay {
-	service := sched.serviceOf(id)
+func (sched *schedule) offerOf(offer *plan.Offer, service *serviceDay) *offerDay {
 	for _, day := range service.offerDays {
 		if day.offer == offer.ID {
 			return day
 		}
 	}
 
-	day := &offerDay{offer: offer.ID, bookable: sched.day.BookableBy(*offer, id, sched.hoursOf)}
+	day := &offerDay{offer: offer.ID, bookable: sched.day.BookableBy(*offer, service.id, sched.hoursOf)}
 	service.offerDays = append(service.offerDays, day)
 	return day
 }
 
 // shiftsFor returns the shifts of the desks at which offer has a service, and of their stand-ins.
-func (sched *schedule) shiftsFor(offer *plan.Offer, service plan.ServiceID) []shift {
+func (sched *schedule) shiftsFor(offer *plan.Offer, service *serviceDay) []shift {
 	day := sched.offerOf(offer, service)
 	if day.shifts == nil {
-		day.shifts = sched.shiftsOf([]plan.ServiceID{service}, func(desk *plan.Desk) bool {
-			return slices.Contains(desk.Services, service) && offer.Includes(desk)
+		day.shifts = sched.shiftsOf([]plan.ServiceID{service.id}, func(desk *plan.Desk) bool {
+			return slices.Contains(desk.Services, service.id) && offer.Includes(desk)
 		})
 	}
 	return day.shifts
 }
 
-// planIndex lists the desks and the offers of each service, in the plan's order.
-type planIndex struct {
-	desks  map[plan.ServiceID][]int // indexes into the plan's desks
-	offers map[plan.ServiceID][]*plan.Offer
-}
-
-func indexPlan(p *plan.Plan) *planIndex {
-	index := &planIndex{
-		desks:  make(map[plan.ServiceID][]int, len(p.Services)),
-		offers: make(map[plan.ServiceID][]*plan.Offer, len(p.Services)),
-	}
-	for i := range p.Desks {
-		for _, id := range p.Desks[i].Services {
-			index.desks[id] = append(index.desks[id], i)
-		}
-	}
-
-	for i := range p.Appointments {
-		offer := &p.Appointments[i]
-		for _, id := range offer.Services {
-			if !slices.Contains(index.offers[id], offer) { // an offer may list a service twice
-				index.offers[id] = append(index.offers[id], offer)
-			}
-		}
-	}
-	return index
-}
-
-// indexFor gives the schedule an index, if that takes less time than going through all desks for
+// indexFor indexes the schedule's day, if that takes less time than going through all desks for
 // each of the bookings.
 func (sched *schedule) indexFor(bookings []Booking) {
 	const scansPerIndex = 20
 	if len(bookings) > scansPerIndex {
-		sched.index = indexPlan(sched.plan)
+		sched.day = sched.day.Indexed()
 	}
-}
-
-// candidates returns, in order, the desks that may have any of some services: without an index, all desks.
-func (sched *schedule) candidates(services []plan.ServiceID) (desks []int) {
-	if sched.index == nil {
-		desks = make([]int, len(sched.plan.Desks))
-		for i := range desks {
-			desks[i] = i
-		}
-		return desks
-	}
-
-	for _, id := range services {
-		desks = append(desks, sched.index.desks[id]...)
-	}
-	slices.Sort(desks)
-	return slices.Compact(desks)
 }
 
 // shiftsOf returns the shifts of the desks that match, and of their stand-ins. A desk that matches
 // must have one of the given services.
 func (sched *schedule) shiftsOf(services []plan.ServiceID, match func(*plan.Desk) bool) (list []shift) {
 	isAnyAway := false
-	for _, i := range sched.candidates(services) {
+	for _, i := range sched.day.CandidateDesks(services) {
 		if desk := &sched.plan.Desks[i]; match(desk) {
 			hours := sched.day.DeskHours(desk, match)
 			list = append(list, shift{desk: i, hours: hours, isOwn: true})

@@ -15,10 +15,14 @@ type Searcher struct {
 	channel Channel
 	now     queue.Moment
 	teams   teams
-	index   *planIndex
+	planned plan.Days // of q.Plan, indexed
 
-	dates map[calendar.Date]plan.Day // cache of q.Plan.On
-	days  map[teamDate]*teamDay      // cache of dayOf
+	today       calendar.Date
+	businessDay calendar.Date // differs from today only if that day has not been opened, or the clock was set back
+
+	firstAlike map[plan.ServiceID]plan.ServiceID // cache of findFirstAlike
+	dates      map[calendar.Date]plan.Day        // cache of dayOn
+	days       map[teamDate]*teamDay             // cache of dayOf
 }
 
 // teamDay is a schedule with the bookings of one team, and the free times that were found in it.
@@ -34,15 +38,19 @@ func (s *State) NewSearcher(q *queue.State, channel Channel, now queue.Moment) *
 }
 
 func (s *State) newSearcher(q *queue.State, channel Channel, now queue.Moment, t teams) *Searcher {
+	businessDay, _ := calendar.ParseDate(q.Day.Date) // zero before the first day
 	return &Searcher{
-		s:       s,
-		q:       q,
-		channel: channel,
-		now:     now,
-		teams:   t,
-		index:   indexPlan(&q.Plan),
-		dates:   make(map[calendar.Date]plan.Day),
-		days:    make(map[teamDate]*teamDay),
+		s:           s,
+		q:           q,
+		channel:     channel,
+		now:         now,
+		teams:       t,
+		planned:     indexedDays(&q.Plan),
+		today:       s.Zone.Date(now),
+		businessDay: businessDay,
+		firstAlike:  make(map[plan.ServiceID]plan.ServiceID),
+		dates:       make(map[calendar.Date]plan.Day),
+		days:        make(map[teamDate]*teamDay),
 	}
 }
 
@@ -50,7 +58,7 @@ func (s *State) newSearcher(q *queue.State, channel Channel, now queue.Moment, t
 func (r *Searcher) First(service plan.ServiceID, date calendar.Date) (first queue.Moment, found bool) {
 	search := Search{Service: service, ByStaff: r.channel}
 	sched := r.dayOf(service, date).sched
-	for _, offer := range r.s.offersFor(r.q, search) {
+	for _, offer := range r.s.offersFor(sched, search) {
 		for at := range r.s.freeIn(r.q, sched, offer, search, r.now) {
 			if !found || at < first {
 				first = at
@@ -67,7 +75,7 @@ func (r *Searcher) First(service plan.ServiceID, date calendar.Date) (first queu
 func (r *Searcher) FreeHours(service plan.ServiceID, date calendar.Date) (slots []calendar.Span) {
 	search := Search{Service: service, ByStaff: r.channel}
 	sched := r.dayOf(service, date).sched
-	for _, offer := range r.s.offersFor(r.q, search) {
+	for _, offer := range r.s.offersFor(sched, search) {
 		for at := range r.s.freeIn(r.q, sched, offer, search, r.now) {
 			slots = append(slots, r.s.Zone.Hours(Booking{At: at, Minutes: offer.Minutes}))
 		}
@@ -78,6 +86,7 @@ func (r *Searcher) FreeHours(service plan.ServiceID, date calendar.Date) (slots 
 // free returns the free times of a date, in order. The search must be for a new booking through r's
 // channel.
 func (r *Searcher) free(search Search, date calendar.Date) []queue.Moment {
+	search = r.sharedSearch(search, date)
 	day := r.dayOf(search.Service, date)
 	free, isKnown := day.free[search]
 	if !isKnown {
@@ -94,15 +103,21 @@ func (r *Searcher) dayOf(service plan.ServiceID, date calendar.Date) *teamDay {
 		return day
 	}
 
-	if _, isKnown := r.dates[date]; !isKnown {
-		r.dates[date] = r.q.Plan.On(date)
-	}
-	sched := r.s.emptySchedule(&r.q.Plan, r.dates[date])
-	sched.index = r.index
+	sched := r.s.emptySchedule(&r.q.Plan, r.dayOn(date))
 	sched.covers = func(id plan.ServiceID) bool { return r.teams[id] == key.team }
 
 	day := &teamDay{sched: sched, free: make(map[Search][]queue.Moment)}
 	r.days[key] = day
+	return day
+}
+
+// dayOn resolves a date by the plan.
+func (r *Searcher) dayOn(date calendar.Date) plan.Day {
+	day, isKnown := r.dates[date]
+	if !isKnown {
+		day = r.planned.On(date)
+		r.dates[date] = day
+	}
 	return day
 }
 

@@ -36,7 +36,13 @@ func (s *State) Seats(p *plan.Plan, date calendar.Date) []Seat { return s.seats(
 // Undecided at now. A withdrawn appointment is never undecided, since restoring it would promise
 // that the closure or absence is over by then.
 func (s *State) SeatsAt(p *plan.Plan, date calendar.Date, now queue.Moment) []Seat {
-	day := p.On(date)
+	return s.seatsAt(plan.Days{Plan: p}, date, now)
+}
+
+// seatsAt is [State.SeatsAt] for a plan's days, which a caller that goes through many dates has indexed.
+func (s *State) seatsAt(days plan.Days, date calendar.Date, now queue.Moment) []Seat {
+	p := days.Plan
+	day := days.On(date)
 	seats := s.seats(p, day)
 
 	// Appointments that were brought back after a restore keep a desk for a while.
@@ -240,8 +246,9 @@ func hasDeskBeside(others []visit, v visit) bool {
 // Displaced returns the future appointments for which p has no hours or no desk, except those that
 // are still Undecided. Adopting the plan does not cancel them.
 func (s *State) Displaced(p *plan.Plan, now queue.Moment) (list []Booking) {
+	days := indexedDays(p)
 	for _, date := range s.comingDates(now) {
-		for _, seat := range s.SeatsAt(p, date, now) {
+		for _, seat := range s.seatsAt(days, date, now) {
 			if seat.Desk == "" && seat.At >= now && seat.Phase != Arrived {
 				list = append(list, seat.Booking)
 			}

@@ -174,7 +174,8 @@ func minutesWith(p *plan.Plan, offer *plan.Offer, also Also, date calendar.Date)
 
 // fitsAdditionalServices reports whether each additional service of slot has an offer with room for
 // the whole slot.
-func (s *State) fitsAdditionalServices(q *queue.State, sched *schedule, search Search, slot *Booking, now queue.Moment) bool {
+// The slot must be known to fit first, which is the pool of its first service.
+func (s *State) fitsAdditionalServices(q *queue.State, sched *schedule, search Search, slot *Booking, first *pool, now queue.Moment) bool {
 	for _, id := range slot.Also.used() {
 		search.Service = id
 		hasRoom := func(offer plan.Offer) bool {
@@ -185,11 +186,14 @@ func (s *State) fitsAdditionalServices(q *queue.State, sched *schedule, search S
 			}
 
 			hours := s.Zone.Hours(*slot)
-			isOffered := sched.offerOf(&offer, id).bookable.Holds(hours.From, hours.To)
-			return isOffered && sched.fits(sched.poolOf(q, offer, id), *slot)
+			if !sched.offerOf(&offer, sched.serviceOf(id)).bookable.Holds(hours.From, hours.To) {
+				return false
+			}
+			places := sched.poolOf(q, offer, id)
+			return places == first || sched.fits(places, *slot)
 		}
 
-		if !slices.ContainsFunc(s.offersFor(q, search), hasRoom) {
+		if !slices.ContainsFunc(s.offersFor(sched, search), hasRoom) {
 			return false
 		}
 	}

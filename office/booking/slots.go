@@ -65,7 +65,7 @@ func (s *State) FreeDays(q *queue.State, search Search, now queue.Moment) []Day 
 	search = s.withOwnServices(search)
 
 	var days []Day
-	for day := range s.bookableDays(q, search.Service, now) {
+	for day := range q.Plan.HoursFrom(s.Zone.Date(now), bookableDays(&q.Plan, search.Service)) {
 		if free := s.free(q, s.emptySchedule(&q.Plan, day), search, now); len(free) > 0 {
 			days = append(days, Day{Date: day.Date, Free: free})
 		}
@@ -73,13 +73,12 @@ func (s *State) FreeDays(q *queue.State, search Search, now queue.Moment) []Day 
 	return days
 }
 
-// bookableDays yields the days from today on, as far ahead as a service's offers allow.
-func (s *State) bookableDays(q *queue.State, service plan.ServiceID, now queue.Moment) func(yield func(plan.Day) bool) {
-	horizon := -1 // without an offer, not even today is searched
-	for _, offer := range q.Plan.OffersOf(service) {
-		horizon = max(horizon, offer.Horizon)
+// bookableDays returns for how many days, from today on, a service's offers allow bookings.
+func bookableDays(p *plan.Plan, service plan.ServiceID) (count int) {
+	for _, offer := range p.OffersOf(service) {
+		count = max(count, offer.Horizon+1)
 	}
-	return q.Plan.HoursFrom(s.Zone.Date(now), horizon+1)
+	return count
 }
 
 // Free returns the free times of a date, in order.
@@ -89,7 +88,7 @@ func (s *State) Free(q *queue.State, search Search, date calendar.Date, now queu
 
 // free returns the free times of a schedule's day, in order. It fills the schedule if that is empty.
 func (s *State) free(q *queue.State, sched *schedule, search Search, now queue.Moment) (free []queue.Moment) {
-	for _, offer := range s.offersFor(q, search) {
+	for _, offer := range s.offersFor(sched, search) {
 		free = slices.AppendSeq(free, s.freeIn(q, sched, offer, search, now))
 	}
 
@@ -107,7 +106,7 @@ func (s *State) freeIn(q *queue.State, sched *schedule, offer plan.Offer, search
 				places = sched.poolOf(q, offer, search.Service)
 			}
 
-			isFree := sched.fits(places, b) && s.fitsAdditionalServices(q, sched, search, &b, now)
+			isFree := sched.fits(places, b) && s.fitsAdditionalServices(q, sched, search, &b, places, now)
 			if isFree && !yield(b.At) {
 				return
 			}
@@ -126,11 +125,19 @@ func (s *State) fillFor(sched *schedule, search Search) {
 
 // offersFor returns the offers in which a search may look. A resting (suspended) service has none,
 // except that staff can still move its appointments.
-func (s *State) offersFor(q *queue.State, search Search) []plan.Offer {
-	if q.Plan.Rests(search.Service) && (search.ByStaff == Online || s.booking(search.Booking) == nil) {
+func (s *State) offersFor(sched *schedule, search Search) []plan.Offer {
+	if sched.day.Rests(search.Service) && (search.ByStaff == Online || s.booking(search.Booking) == nil) {
 		return nil
 	}
-	return q.Plan.OffersOf(search.Service)
+
+	service := sched.serviceOf(search.Service)
+	if service.filled == nil {
+		service.filled = make([]plan.Offer, len(service.offers))
+		for i, offer := range service.offers {
+			service.filled[i] = offer.Filled()
+		}
+	}
+	return service.filled
 }
 
 // isBlockedBy reports whether b takes up a slot for this search. The booking being moved does not, nor does its
@@ -164,13 +171,14 @@ func (s *State) slotFor(q *queue.State, b Booking, search Search, minutes int, n
 // slotIn is like slotFor, with a schedule of b's date. It fills the schedule if that is empty.
 func (s *State) slotIn(q *queue.State, sched *schedule, b Booking, search Search, minutes int, now queue.Moment) (Booking, *queue.Refusal) {
 	s.fillFor(sched, search)
-	for _, offer := range s.offersFor(q, search) {
+	for _, offer := range s.offersFor(sched, search) {
 		for slot := range s.slots(q, sched, offer, search, now) {
 			isWanted := slot.At == b.At && (minutes == 0 || minutes == slot.Minutes)
-			if !isWanted || !sched.fits(sched.poolOf(q, offer, b.Service), slot) {
+			if !isWanted {
 				continue
 			}
-			if !s.fitsAdditionalServices(q, sched, search, &slot, now) {
+			places := sched.poolOf(q, offer, b.Service)
+			if !sched.fits(places, slot) || !s.fitsAdditionalServices(q, sched, search, &slot, places, now) {
 				continue
 			}
 
@@ -197,7 +205,7 @@ func (sched *schedule) isChangedByEntries(offer *plan.Offer, id plan.ServiceID) 
 	withoutEntries.Calendar = nil
 	usual := withoutEntries.On(sched.day.Date)
 	return usual.PlannedHours(id).Open != sched.hoursOf(id).Open ||
-		usual.Bookable(*offer, id) != sched.offerOf(offer, id).bookable
+		usual.Bookable(*offer, id) != sched.offerOf(offer, sched.serviceOf(id)).bookable
 }
 
 // replacesTicket reports whether slot lies outside its offer's own hours, at a time without
@@ -263,16 +271,17 @@ func (s *State) slots(q *queue.State, sched *schedule, offer plan.Offer, search 
 // slotHours returns the hours that are cut into a service's slots of offer. They are zero if none
 // of its desks is staffed.
 func (sched *schedule) slotHours(offer *plan.Offer, id plan.ServiceID) calendar.Span {
-	hours := sched.offerOf(offer, id).bookable
+	service := sched.serviceOf(id)
+	hours := sched.offerOf(offer, service).bookable
 	isStaffed := func(s shift) bool { return s.hours.Valid() }
-	if !hours.Valid() || !slices.ContainsFunc(sched.shiftsFor(offer, id), isStaffed) {
+	if !hours.Valid() || !slices.ContainsFunc(sched.shiftsFor(offer, service), isStaffed) {
 		return calendar.Span{}
 	}
 
 	// The service's breaks are cut out of the offer's hours, so that the slots begin anew after
 	// each break. An offer with a break of its own keeps its grid of slots instead, unless the
 	// calendar has changed the day. State.slots then drops the slots that overlap a break of the service.
-	open := sched.hoursOf(id).Open
+	open := service.hours.Open
 	if !hours.HasBreak() || (open.HasBreak() && sched.isChangedByEntries(offer, id)) {
 		for _, gap := range open.Breaks() {
 			hours = hours.Without(gap)

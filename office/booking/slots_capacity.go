@@ -44,7 +44,7 @@ func (sched *schedule) poolOf(q *queue.State, offer plan.Offer, service plan.Ser
 
 	offer = offer.On(sched.day.Date)
 	own := &pool{Offer: offer, open: open}
-	for _, part := range sched.plan.ByDepartment(offer) {
+	for _, part := range sched.day.ByDepartment(offer) {
 		if q.AtLevel(feature.DepartmentPlaces) && slices.Contains(part.Services, service) {
 			own.Offer = part
 		}

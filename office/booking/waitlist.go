@@ -306,18 +306,19 @@ func (s *State) proposeNewPlaces(q *queue.State, previous *plan.Plan) {
 	change := s.changeOf(q, previous, p.teams)
 	for _, search := range s.awaitedSearches() {
 		team := p.teams.of(search.Service)
-		for day := range s.bookableDays(q, search.Service, q.Now) {
-			isAwaited := func(w waiter) bool { return day.Date.Compare(w.date) < 0 }
-			if !change.affects(team, day.Date) || !slices.ContainsFunc(p.waiting, isAwaited) {
+		for n := range bookableDays(&q.Plan, search.Service) {
+			date := p.today.AddDays(n)
+			isAwaited := func(w waiter) bool { return date.Compare(w.date) < 0 }
+			if !change.affects(team, date) || !slices.ContainsFunc(p.waiting, isAwaited) {
 				continue
 			}
 
-			free := p.free(search, day.Date)
+			free := p.free(search, date)
 			if len(free) == 0 {
 				continue
 			}
 
-			old := p.previous.free(search, day.Date)
+			old := p.previous.free(search, date)
 			for _, at := range free {
 				if !slices.Contains(old, at) {
 					p.propose(at)

@@ -47,9 +47,9 @@ func HolidayOn(d Date) (key string, ok bool) {
 		}
 	}
 
-	easter := Easter(d.Year)
+	sinceEaster := Easter(d.Year).DaysUntil(d)
 	for _, m := range movableHolidays {
-		if easter.AddDays(m.days) == d {
+		if m.days == sinceEaster {
 			return m.key, true
 		}
 	}

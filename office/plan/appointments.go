@@ -138,14 +138,17 @@ func narrowWeek(week, own calendar.Week) calendar.Week {
 
 // ByDepartment splits an offer into one offer for each department of its services. The parts differ
 // only in their Services.
-func (p *Plan) ByDepartment(o Offer) (parts []Offer) {
+func (p *Plan) ByDepartment(o Offer) []Offer { return Day{plan: p}.ByDepartment(o) }
+
+// ByDepartment is like [Plan.ByDepartment], and quicker if the day is indexed.
+func (d Day) ByDepartment(o Offer) (parts []Offer) {
 	var departments []DepartmentID
 	for _, id := range o.Services {
-		service, _ := p.Service(id)
-		i := slices.Index(departments, service.Department)
+		department := d.serviceSubject(id).department
+		i := slices.Index(departments, department)
 		if i < 0 {
 			i = len(parts)
-			departments = append(departments, service.Department)
+			departments = append(departments, department)
 			parts = append(parts, o)
 			parts[i].Services = nil
 		}

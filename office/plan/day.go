@@ -18,6 +18,8 @@ type Days struct {
 	// OpenInAbsence keeps a service open although all its desks are absent. Older releases did so, and it is set until the
 	// office has been upgraded to feature.AbsenceClosesService.
 	OpenInAbsence bool `json:"open_in_absence,omitempty"`
+
+	index *index // see Indexed
 }
 
 // Day says whether, when and where the office serves on one date. It picks the date's calendar
@@ -32,7 +34,8 @@ type Day struct {
 	Date calendar.Date
 
 	plan          *Plan
-	today         Today // zero on any other date
+	index         *index // of the plan, or nil
+	today         Today  // zero on any other date
 	openInAbsence bool
 	closedUnits   []UnitClosure
 	noClosures    bool // see WithoutClosures
@@ -48,6 +51,7 @@ func (all Days) On(date calendar.Date) Day {
 	d := Day{
 		Date:          date,
 		plan:          all.Plan,
+		index:         all.validIndex(),
 		openInAbsence: all.OpenInAbsence,
 		closedUnits:   all.ClosedUnits,
 	}
@@ -107,7 +111,7 @@ func (d Day) PartOf(id SiteID, has func(DepartmentID) bool) Opening {
 	// services give tickets. A service on duty does not count, since it works while the building is closed. Only an entry
 	// makes a duty, so a day without entries skips that check.
 	counts := func(s Service) bool {
-		return has(s.Department) && (len(d.entries) == 0 || !d.planned(s).IsOnDuty())
+		return has(s.Department) && (len(d.entries) == 0 || !d.planned(&s).IsOnDuty())
 	}
 	if hours, changed := d.today.hoursOf(d.plan, counts); changed && hours != o.Hours {
 		o.Hours = hours

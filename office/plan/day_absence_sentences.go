@@ -23,7 +23,7 @@ func (d Day) AbsenceSentences(id ServiceID) []*CalendarEntry {
 		return nil
 	}
 
-	withoutAbsences := d.without(func(e *CalendarEntry) bool { return e.What == Away }).planned(service).Planned
+	withoutAbsences := d.without(func(e *CalendarEntry) bool { return e.What == Away }).planned(&service).Planned
 	actual := d.Service(id).Hours // an absent clerk may have come in after all
 
 	// Leave out an absence if the service would be closed then anyway, or is open in spite of it.

@@ -98,7 +98,7 @@ func (d Day) BookableBy(o Offer, id ServiceID, planned func(ServiceID) PlannedHo
 
 	beforeEntries := hours
 	open := planned(id).Open
-	r := d.resolver(d.plan.serviceSubjectByID(id))
+	r := d.resolver(d.serviceSubject(id))
 
 	// A service that has hours without tickets depends on its appointments, so they are protected from entries for wider
 	// subjects. For example, "tickets only" for the whole office does not apply to passports that are always by appointment.
@@ -168,7 +168,7 @@ func (d *Day) hasAccessEntry(id ServiceID) bool {
 	for i := range d.entries {
 		if e := &d.entries[i]; e.Access != "" {
 			if who.service == "" { // it is looked up only when needed
-				who = d.plan.serviceSubjectByID(id)
+				who = d.serviceSubject(id)
 			}
 			if e.Who.depthOf(&who) != unnamed {
 				return true
@@ -201,7 +201,7 @@ func (d Day) ClosedToBooking(id ServiceID) (hours calendar.Span) {
 		if e.What != NoNewBookings {
 			continue
 		}
-		if who := d.plan.serviceSubjectByID(id); e.appliesTo(&who) {
+		if who := d.serviceSubject(id); e.appliesTo(&who) {
 			hours = hours.Union(e.during())
 		}
 	}

@@ -41,7 +41,7 @@ type PlannedHours struct{ Open, Tickets calendar.Span }
 // PlannedHours returns the part of [Day.Service] that booking needs. It is quicker, since it works
 // out neither the usual hours nor Why. The result is zero if the service is closed or unknown.
 func (d Day) PlannedHours(id ServiceID) PlannedHours {
-	who := d.plan.serviceSubjectByID(id)
+	who := d.serviceSubject(id)
 	if who.settings == nil { // the service is unknown
 		return PlannedHours{}
 	}
@@ -60,13 +60,11 @@ func (d Day) PlannedHours(id ServiceID) PlannedHours {
 	return PlannedHours{Open: open, Tickets: open.Within(limit)}
 }
 
-// serviceSubjectByID returns a service as a subject. Its settings point into the plan, which saves
+// serviceSubject returns a service as a subject. Its settings point into the plan, which saves
 // the copy that [Plan.Service] would make. They are nil if the service is unknown.
-func (p *Plan) serviceSubjectByID(id ServiceID) subject {
-	for i := range p.Services {
-		if p.Services[i].ID == id {
-			return p.serviceSubject(&p.Services[i])
-		}
+func (d *Day) serviceSubject(id ServiceID) subject {
+	if s := d.settings(id); s != nil {
+		return d.plan.serviceSubject(s)
 	}
 	return subject{service: id}
 }

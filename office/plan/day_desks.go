@@ -100,8 +100,8 @@ func (d Day) AllAbsent(id ServiceID) bool {
 		return false
 	}
 
-	for i := range d.plan.Desks { // the own desks first, since one of them is nearly always there
-		if desk := &d.plan.Desks[i]; slices.Contains(desk.Services, id) && !d.Absent(desk.ID) {
+	for desk := range d.ownDesks(id) { // these come first, since one of them is nearly always there
+		if !d.Absent(desk.ID) {
 			return false
 		}
 	}
@@ -158,7 +158,7 @@ func (d Day) staffedHours(s *Service) (hours calendar.Span) {
 	}
 
 	// Day.Service itself closes a service whose desks are all absent all day, or that has no desk in the plan.
-	if !hours.Valid() && (d.AllAbsent(s.ID) || !d.plan.Served(s.ID)) {
+	if !hours.Valid() && (d.AllAbsent(s.ID) || !d.isServed(s.ID)) {
 		return calendar.AllDay()
 	}
 	return hours

@@ -266,6 +266,7 @@ func (d Day) UsualWith(id EntryID) Day {
 	d = Day{
 		Date:          d.Date,
 		plan:          d.plan,
+		index:         d.index,
 		entries:       d.entries,
 		seasons:       d.seasons,
 		openInAbsence: d.openInAbsence,

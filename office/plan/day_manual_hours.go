@@ -20,7 +20,7 @@ func (d Day) Barred(id ServiceID) calendar.Span {
 	}
 
 	service, _ := d.plan.Service(id)
-	day := d.planned(service)
+	day := d.planned(&service)
 	isClosedByEntry := !day.Planned.Valid() && day.Entry != ""
 	if day.Why == OutOfSeason || isClosedByEntry {
 		return calendar.AllDay()
@@ -60,7 +60,7 @@ func (d Day) Reopened() Day {
 // The day is now 7:00-13:00, since the entry says nothing of the morning.
 func (d Day) Amend(id ServiceID, hours calendar.Span, later []EntryID) calendar.Span {
 	service, _ := d.plan.Service(id)
-	planned := d.planned(service).Planned
+	planned := d.planned(&service).Planned
 	r := d.resolver(d.plan.serviceSubject(&service))
 
 	for _, e := range r.entries {
@@ -71,7 +71,7 @@ func (d Day) Amend(id ServiceID, hours calendar.Span, later []EntryID) calendar.
 		switch {
 		case e.effect == OnDuty: // the duty's planned hours are added
 			hours = hours.Union(planned.Within(r.accessHours(&e)))
-		case !e.setsHours(), d.Without(e.ID).planned(service).Planned == planned:
+		case !e.setsHours(), d.Without(e.ID).planned(&service).Planned == planned:
 			// The entry gives no hours, or the plan is the same without it. The hours set by hand stay.
 		case e.OnlyShorter:
 			hours = r.hoursBy(&e, hours)
@@ -91,6 +91,7 @@ func (d Day) Amend(id ServiceID, hours calendar.Span, later []EntryID) calendar.
 // again. d must have been resolved from the same calendar.
 func (all Days) Reusing(d Day) Day {
 	d.plan = all.Plan
+	d.index = all.validIndex()
 	d.openInAbsence = all.OpenInAbsence
 	d.closedUnits = all.ClosedUnits
 

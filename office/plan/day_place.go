@@ -124,7 +124,11 @@ func (d Day) DepartmentLocation(department Department) Location {
 // helping department count only while they stand in today, or if the service has no other desk left.
 func (d Day) Desks(id ServiceID) []Desk {
 	today, _ := d.today.service(id)
-	desks := d.presentDesks(id, func(desk *Desk) bool { return d.Serves(desk, id) || slices.Contains(today.Helpers, desk.ID) })
+	callers := d.ownDesks(id)
+	if len(today.Helpers)+len(d.StandIns()) > 0 {
+		callers = d.plan.matchingDesks(func(desk *Desk) bool { return d.Serves(desk, id) || slices.Contains(today.Helpers, desk.ID) })
+	}
+	desks := d.presentDesks(id, callers)
 
 	// A vacant desk has no absence, but no clerk either: she has closed it for the day, say. It is left out unless all are.
 	isVacant := func(desk Desk) bool { return slices.Contains(today.Vacant, desk.ID) }
@@ -136,14 +140,24 @@ func (d Day) Desks(id ServiceID) []Desk {
 	}
 
 	service, _ := d.plan.Service(id)
-	return d.presentDesks(id, func(desk *Desk) bool { return d.plan.helps(desk, service.Department) })
+	return d.presentDesks(id, d.plan.matchingDesks(func(desk *Desk) bool { return d.plan.helps(desk, service.Department) }))
 }
 
-// presentDesks returns the matching desks that are not absent all day, each with the room and floor
+func (p *Plan) matchingDesks(match func(*Desk) bool) func(yield func(*Desk) bool) {
+	return func(yield func(*Desk) bool) {
+		for i := range p.Desks {
+			if desk := &p.Desks[i]; match(desk) && !yield(desk) {
+				return
+			}
+		}
+	}
+}
+
+// presentDesks returns those of some desks that are not absent all day, each with the room and floor
 // in which it serves the service.
-func (d Day) presentDesks(id ServiceID, match func(*Desk) bool) (list []Desk) {
-	for i := range d.plan.Desks {
-		if desk := &d.plan.Desks[i]; match(desk) && !d.Absent(desk.ID) {
+func (d Day) presentDesks(id ServiceID, among func(yield func(*Desk) bool)) (list []Desk) {
+	for desk := range among {
+		if !d.Absent(desk.ID) {
 			list = append(list, d.LocatedFor(*desk, id))
 		}
 	}
@@ -165,10 +179,28 @@ type Place struct {
 	Address string `json:",omitempty"` // set if an entry has moved it out of Site; see Plan.Building
 }
 
-// MayMove is a quick check: if it is false, no service's [Place] is Moved.
-func (d Day) MayMove() bool {
+// MayMove is a quick check: if it is false, the service's [Place] is not Moved.
+func (d Day) MayMove(id ServiceID) bool {
 	namesPlace := func(e dayEntry) bool { return e.Room != "" || e.Address != "" }
-	return len(d.today.Services) > 0 || d.HasAbsences() || slices.ContainsFunc(d.entries, namesPlace)
+	if slices.ContainsFunc(d.entries, namesPlace) {
+		return true
+	}
+	if len(d.today.Services) == 0 && !d.HasAbsences() {
+		return false
+	}
+	if today, _ := d.today.service(id); len(today.Vacant) > 0 {
+		return true
+	}
+
+	d.today.Present = nil // a clerk who has come in after all may be absent on the usual day
+	hasDesk := false
+	for desk := range d.ownDesks(id) {
+		if d.Absent(desk.ID) {
+			return true
+		}
+		hasDesk = true
+	}
+	return !hasDesk // such a service is wherever somebody helps
 }
 
 // PlaceEntries returns those of [Day.Entries] that can change a [Place]: moves, absences and stand-ins.
@@ -186,7 +218,7 @@ func (d Day) PlaceEntries() (list []*CalendarEntry) {
 // there are absent, vacant or moved. Then it is the room or floor that the remaining desks share.
 func (d Day) Place(id ServiceID) Place {
 	place := d.place(id)
-	if !d.MayMove() || place == d.Usual().place(id) {
+	if !d.MayMove(id) || place == d.Usual().place(id) {
 		return place
 	}
 
@@ -214,12 +246,10 @@ func (d Day) place(id ServiceID) Place {
 	today, _ := d.today.service(id)
 	hasDesk := false
 	isAnyDeskGone := len(today.Vacant) > 0
-	for i := range p.Desks {
-		if desk := &p.Desks[i]; slices.Contains(desk.Services, id) {
-			movedBy, _ := d.move(subject{desk: desk.ID, department: desk.Department})
-			hasDesk = true
-			isAnyDeskGone = isAnyDeskGone || movedBy != nil || d.Absent(desk.ID)
-		}
+	for desk := range d.ownDesks(id) {
+		movedBy, _ := d.move(subject{desk: desk.ID, department: desk.Department})
+		hasDesk = true
+		isAnyDeskGone = isAnyDeskGone || movedBy != nil || d.Absent(desk.ID)
 	}
 	if hasDesk && !isAnyDeskGone {
 		return assigned

@@ -250,7 +250,7 @@ func (d Day) entriesKey() string {
 // without absences.
 func (f *absenceFilter) isOpenDuring(day, fullyStaffed Day, e *CalendarEntry) bool {
 	return slices.ContainsFunc(f.services[e.Who.Desks[0]], func(s *Service) bool {
-		hours := fullyStaffed.planned(*s).Planned
+		hours := fullyStaffed.planned(s).Planned
 		// Even an absence outside the service's hours can show on an open day: through its stand-in, or through its sentence
 		// if the service has no desk all day.
 		isToldAllDay := e.Sentence.Main() != "" && day.AllAbsent(s.ID)

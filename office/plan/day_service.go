@@ -76,8 +76,8 @@ func (s ServiceDay) IsByAppointment() bool {
 // Service returns a service's day. It starts from the planned day, applies what staff have done
 // today, and then closes a service that is not offered or that nobody serves.
 func (d Day) Service(id ServiceID) ServiceDay {
-	service, known := d.plan.Service(id)
-	if !known {
+	service := d.settings(id)
+	if service == nil {
 		return ServiceDay{Why: NotOffered}
 	}
 	day := d.planned(service)
@@ -102,7 +102,7 @@ func (d Day) Service(id ServiceID) ServiceDay {
 	switch {
 	case service.Resting:
 		day.Why = NotOffered
-	case !hasQueueToday && !d.plan.Served(id):
+	case !hasQueueToday && !d.isServed(id):
 		day.Why = NoDesk
 	case day.Why == OutOfSeason: // it stays closed for that reason, even if its desks are absent too
 	case today.Absent, !hasQueueToday && !d.openInAbsence && d.AllAbsent(id):
@@ -138,8 +138,8 @@ func (d Day) earlyTicketHours(day ServiceDay) calendar.Span {
 }
 
 // planned returns a service's day by the plan, even if all its desks are absent all day.
-func (d Day) planned(s Service) ServiceDay {
-	who := d.plan.serviceSubject(&s)
+func (d Day) planned(s *Service) ServiceDay {
+	who := d.plan.serviceSubject(s)
 	r := d.resolver(who)
 	day := ServiceDay{
 		Building:    r.base.Hours,
@@ -172,7 +172,7 @@ func (d Day) planned(s Service) ServiceDay {
 	}
 
 	// Take out the hours in which absences for part of the day leave the service without a desk.
-	if staffed := day.Planned.Within(d.staffedHours(&s)); staffed != day.Planned {
+	if staffed := day.Planned.Within(d.staffedHours(s)); staffed != day.Planned {
 		day.Planned = staffed
 		day.Why = ByAbsence
 		day.NoEnd = false
@@ -190,14 +190,17 @@ func (p *Plan) ServiceHours(s Service, d calendar.Date) (building, own calendar.
 	building, own = p.baseHours(s, d)
 
 	// The base hours are right, unless entries or the department's week have changed the day.
-	if day := p.On(d).planned(s); day.Building != building || day.Planned != building.Within(own) {
+	if day := p.On(d).planned(&s); day.Building != building || day.Planned != building.Within(own) {
 		return day.Building.Union(day.Planned), day.Planned
 	}
 	return building, own
 }
 
 // Rests reports whether the settings have taken a service out of use.
-func (d Day) Rests(id ServiceID) bool { return d.plan.Rests(id) }
+func (d Day) Rests(id ServiceID) bool {
+	service := d.settings(id)
+	return service != nil && service.Resting
+}
 
 // ownSpan returns the hours that a service's own week gives for a weekday. If both its week and the
 // building's are closed on that weekday, it returns the hours for the case that the building opens

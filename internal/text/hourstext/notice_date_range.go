@@ -39,6 +39,7 @@ func (c *dayCache) restOf(date calendar.Date) calendar.Span {
 func (c *dayCache) on(date calendar.Date) *audienceDay {
 	if c.cached == nil {
 		c.cached = make(map[calendar.Date]*audienceDay)
+		c.Days = c.Days.Indexed()
 	}
 	if c.cached[date] == nil {
 		c.cached[date] = c.day(date)

@@ -143,7 +143,7 @@ func (d *audienceDay) serviceNotices(id plan.ServiceID, within calendar.Span) (a
 		remaining = service.Hours.Within(within)
 	}
 
-	if remaining.Valid() && d.MayMove() { // finding a place is slow
+	if remaining.Valid() && d.MayMove(id) { // finding a place is slow
 		move := d.placeNotice(id)
 		hasPlaceToName := move.Place.Room+move.Place.Address != "" || move.Place.Site != d.audience.Site
 		if move.Place.Moved && hasPlaceToName {

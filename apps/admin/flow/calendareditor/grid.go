@@ -26,6 +26,8 @@ type grid struct {
 	isUnsaved    bool                // the user has edited the draft
 
 	helpers map[plan.ServiceID][]plan.DeskID // other departments' desks that call each service's tickets now
+
+	compared map[*plan.CalendarEntry][]subject // cache of comparedSubjects
 }
 
 // newGrid returns a grid for the dates from first to last.
@@ -37,6 +39,8 @@ func (m *Model) newGrid(first, last calendar.Date) grid {
 		g.isDraftShown = m.isInScope(g.draft)
 		g.isUnsaved = m.HasUnsavedEntry()
 	}
+	g.days = g.days.Indexed()
+	g.compared = make(map[*plan.CalendarEntry][]subject)
 
 	for i := range m.entries {
 		e := &m.entries[i].CalendarEntry

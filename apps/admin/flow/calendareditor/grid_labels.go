@@ -107,8 +107,7 @@ func (g grid) appliesOn(day plan.Day, e *plan.CalendarEntry) bool {
 		withoutEntry = day.Usual()
 	}
 
-	excepted := namedSubjects(g.plan, &plan.CalendarEntry{Who: e.Except})
-	return slices.ContainsFunc(append(namedSubjects(g.plan, e), excepted...), func(s subject) bool {
+	return slices.ContainsFunc(g.comparedSubjects(e), func(s subject) bool {
 		open := plannedHours(day, s)
 		isRoomOrAccess := e.What == plan.OtherRoom || e.What == plan.OtherAccess
 		switch {
@@ -122,6 +121,16 @@ func (g grid) appliesOn(day plan.Day, e *plan.CalendarEntry) bool {
 			return open.Valid()
 		}
 	})
+}
+
+// comparedSubjects returns the subjects that an entry names or excepts.
+func (g grid) comparedSubjects(e *plan.CalendarEntry) []subject {
+	subjects, isKnown := g.compared[e]
+	if !isKnown {
+		subjects = append(namedSubjects(g.plan, e), namedSubjects(g.plan, &plan.CalendarEntry{Who: e.Except})...)
+		g.compared[e] = subjects
+	}
+	return subjects
 }
 
 // absenceLabel returns the label of an absence, with the numbers of the absent desks and of their
