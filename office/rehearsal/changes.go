@@ -74,9 +74,9 @@ func factsByKind(p, other *plan.Plan) map[Kind]planFacts {
 		copy(key[:], fact)
 		all[k][key] = true
 	}
-	shared := func(id plan.ServiceID) bool {
-		_, ok := other.Service(id)
-		return ok
+	shared := make(map[plan.ServiceID]bool, len(other.Services))
+	for i := range other.Services {
+		shared[other.Services[i].ID] = true
 	}
 
 	rules := p.Rules.Filled()
@@ -88,7 +88,7 @@ func factsByKind(p, other *plan.Plan) map[Kind]planFacts {
 
 	for _, s := range p.Services {
 		add(Services, s.ID)
-		if !shared(s.ID) {
+		if !shared[s.ID] {
 			continue
 		}
 
@@ -118,7 +118,7 @@ func factsByKind(p, other *plan.Plan) map[Kind]planFacts {
 	for _, d := range p.Desks {
 		add(Desks, d.ID, d.Department)
 		for _, s := range d.Services {
-			if shared(s) {
+			if shared[s] {
 				add(Desks, d.ID, s)
 			}
 		}
@@ -141,7 +141,7 @@ func factsByKind(p, other *plan.Plan) map[Kind]planFacts {
 			continue
 		}
 		for _, s := range p.Services {
-			if shared(s.ID) && !person.MayServe(s.ID) {
+			if shared[s.ID] && !person.MayServe(s.ID) {
 				add(Skills, person.ID, s.ID)
 			}
 		}

@@ -73,8 +73,11 @@ func Compare(present plan.Days, next *plan.Plan, today calendar.Date) Result {
 		}
 	}
 
+	hasSameSurroundings := plan.SameSurroundings(present.Plan, next)
 	for _, s := range next.Services {
-		c.compareService(s)
+		if !hasSameSurroundings || isEdited(s, present.Plan, next) {
+			c.compareService(s)
+		}
 	}
 	for _, s := range present.Plan.Services {
 		if _, stays := next.Service(s.ID); !stays {
@@ -83,6 +86,12 @@ func Compare(present plan.Days, next *plan.Plan, today calendar.Date) Result {
 	}
 
 	return c.result(today)
+}
+
+// isEdited reports whether a service of next has other settings or offers than in present.
+func isEdited(s plan.Service, present, next *plan.Plan) bool {
+	old, _ := present.Service(s.ID)
+	return !reflect.DeepEqual(old, s) || !reflect.DeepEqual(present.OffersOf(s.ID), next.OffersOf(s.ID))
 }
 
 func (c *comparison) result(today calendar.Date) Result {

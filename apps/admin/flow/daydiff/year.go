@@ -29,6 +29,7 @@ type year struct {
 	absent map[plan.DeskID]*daySet        // only of desks that have absences
 
 	entries []datedEntry
+	unknown *serviceYear // the year of every service that the plan lacks; nil until it is needed
 }
 
 // newYear prepares the year that begins on first.
@@ -117,10 +118,22 @@ type circumstances struct {
 	stored  calendar.Day // the building's day without entries; set only on a day that has some
 }
 
-// service resolves the year of a service. A day shares the result of an earlier one with the same weekday and
-// circumstances, so all ordinary Mondays are resolved once.
+// service returns the year of a service, which the plan may lack.
 func (y *year) service(id plan.ServiceID) *serviceYear {
-	s, _ := y.plan.Service(id)
+	s, isKnown := y.plan.Service(id)
+	if isKnown {
+		return y.resolveService(id, s)
+	}
+
+	if y.unknown == nil {
+		y.unknown = y.resolveService(id, s)
+	}
+	return y.unknown
+}
+
+// resolveService resolves the year of a service with the settings s. A day shares the result of an earlier one with the
+// same weekday and circumstances, so all ordinary Mondays are resolved once.
+func (y *year) resolveService(id plan.ServiceID, s plan.Service) *serviceYear {
 	department, _ := y.plan.Department(s.Department)
 	result := &serviceYear{site: department.Site, building: y.site(department.Site)}
 	part, ownAbsences, helperAbsences := y.partFor(s)

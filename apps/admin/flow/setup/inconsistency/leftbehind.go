@@ -2,6 +2,7 @@ package inconsistency
 
 import (
 	"cmp"
+	"reflect"
 	"slices"
 
 	"okienko/apps/admin/flow/screenform"
@@ -71,6 +72,10 @@ func resembles(own, open calendar.Week) bool {
 // OffersKeepingHours returns the indexes of the offers whose own hours leave out a time at which Plan
 // newly opens one of their services.
 func (f Finder) OffersKeepingHours() (indexes []int) {
+	if plan.SameSurroundings(f.Before, f.Plan) && reflect.DeepEqual(f.Before.Services, f.Plan.Services) {
+		return nil // no service has other hours
+	}
+
 	days := daysToCompare(f.Plan, f.Office.Today())
 	for i, o := range f.Plan.Appointments {
 		isLeftOut := func(id plan.ServiceID) bool { return f.newlyOpensOutside(id, o.Hours, days) }
