@@ -130,7 +130,7 @@ func (s *State) rotation(q Query) rotation {
 	for i, c := range r.all {
 		outranked := c.item.Live != nil && c.item.Live.rank() < topRank
 		switch {
-		case c.verdict == Shown && outranked && !c.isWarning():
+		case c.verdict == Shown && c.yieldsTo(topRank):
 			r.all[i].verdict = Outranked
 		case c.verdict == Shown:
 			r.shown = append(r.shown, c)
@@ -160,6 +160,9 @@ func (s *State) rotation(q Query) rotation {
 	}
 	return r
 }
+
+// yieldsTo reports whether an item of the given rank hides a candidate that could otherwise be shown.
+func (c *candidate) yieldsTo(rank int) bool { return c.item.Live.rank() < rank && !c.isWarning() }
 
 func (e *Edition) reason() Reason {
 	switch {

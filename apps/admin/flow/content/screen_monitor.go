@@ -57,30 +57,12 @@ func (mo *monitor) findDue() {
 
 // dueNow asks the rules which items each screen shows now.
 func (ov *officeView) dueNow() due {
-	d := due{on: map[signage.ItemID][]signage.ScreenID{}, hidden: map[signage.ItemID]bool{}}
-	live := slices.DeleteFunc(slices.Clone(ov.signage.Items), func(i signage.Item) bool { return !ov.isStillLive(i) })
+	live := ov.signage
+	live.Items = slices.DeleteFunc(slices.Clone(live.Items), func(i signage.Item) bool { return !ov.isStillLive(i) })
 
-	// To save time, each screen is asked only about the items that are addressed to it.
-	addressed := ov.signage
-	addressed.Items = nil
-	for _, screen := range ov.screensOf(signage.Audience{Everywhere: true}) {
-		addressed.Items = addressed.Items[:0]
-		for i := range live {
-			if live[i].On(screen).Live.Audience.Includes(screen) {
-				addressed.Items = append(addressed.Items, live[i])
-			}
-		}
-
-		for _, one := range addressed.Why(ov.queryOn(screen, ov.now)).Items {
-			switch one.Verdict {
-			case signage.Shown:
-				d.on[one.Item] = append(d.on[one.Item], screen.ID)
-			case signage.Outranked:
-				d.hidden[one.Item] = true
-			}
-		}
-	}
-	return d
+	screens := ov.screensOf(signage.Audience{Everywhere: true})
+	coverage := live.Coverage(ov.queryOn(signage.Screen{}, ov.now), screens)
+	return due{on: coverage.Screens, hidden: coverage.Outranked}
 }
 
 // hasReported reports whether a screen says that it has an item.
