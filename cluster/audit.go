@@ -18,7 +18,7 @@ const MaxTraced = 1000
 // Traces is the result of an audit trail search.
 type Traces struct {
 	Entries []queue.Traced `json:"entries"` // newest first
-	Found   int            `json:"found"`   // the number of matches, including those not returned
+	Found   int            `json:"found"`   // the number of matches in the searched days, including those not returned
 	Missing int            `json:"missing"` // days that could not be searched
 
 	Older *audittrail.Cursor `json:"older,omitempty"` // the next page; nil if there is none

@@ -111,6 +111,20 @@ func (f Filter) NeedsTickets() bool {
 	return !f.NoTickets && !f.OnlyChanges && (f.Kind == "" || f.Kind == OfTickets)
 }
 
+// TicketMentions returns some texts of which a ticket's history must have one to match f, or nil if
+// f asks for no person, desk or machine. See [history.DecodeMentions].
+func (f Filter) TicketMentions() []string {
+	switch {
+	case f.Person+f.Name != "":
+		return slices.DeleteFunc([]string{f.Person, f.Name}, func(text string) bool { return text == "" })
+	case f.Desk != "":
+		return []string{f.Desk}
+	case f.Machine != "":
+		return []string{f.Machine}
+	}
+	return nil
+}
+
 // Search returns the entries of the given days that match f, newest first. It searches both the
 // days' audit entries and the histories of their tickets; see [OfTicket]. Among entries with the
 // same time, the one stored last comes first.

@@ -98,11 +98,17 @@ const HeadLines = 2
 // DecodeChanges returns a day that has only its audit trail, Day.Traced. It is much quicker than
 // [Decode], and needs only the first [HeadLines] of the file.
 func DecodeChanges(b []byte) (Day, error) {
+	d, _, err := readChanges(b)
+	return d, err
+}
+
+// readChanges is like [DecodeChanges], and also returns the tickets' lines.
+func readChanges(file []byte) (Day, []byte, error) {
 	var head struct {
 		Traced []queue.Traced `json:"traced"`
 	}
-	_, err := readHead(b, &head)
-	return Day{Traced: head.Traced}, err
+	lines, err := readHead(file, &head)
+	return Day{Traced: head.Traced}, lines, err
 }
 
 // DecodeNumber returns a day that has only the tickets with a number, such as "A012", and the audit
@@ -123,20 +129,51 @@ func DecodeNumber(b []byte, number string) (Day, error) {
 		}
 	}
 
+	tickets, err := decodeTickets(lines, func(line []byte) bool { return mayHaveNumber(line, number) })
+	if err != nil {
+		return Day{}, err
+	}
+	d.Tickets = slices.DeleteFunc(tickets, func(t Ticket) bool { return t.Number() != number })
+	return d, nil
+}
+
+// DecodeMentions returns a day that has only its audit trail and the tickets that may have any of
+// some texts as a value, such as a clerk's name. It is much quicker than [Decode] if few tickets do.
+func DecodeMentions(b []byte, texts ...string) (Day, error) {
+	d, lines, err := readChanges(b)
+	if err != nil {
+		return Day{}, err
+	}
+
+	// The opening quote is left out, since a search is slow if its first byte is common.
+	var endings [][]byte
+	for _, text := range texts {
+		quoted, _ := json.Marshal(text) // a string cannot fail
+		endings = append(endings, quoted[1:])
+	}
+
+	d.Tickets, err = decodeTickets(lines, func(line []byte) bool {
+		return slices.ContainsFunc(endings, func(ending []byte) bool { return bytes.Contains(line, ending) })
+	})
+	return d, err
+}
+
+// decodeTickets decodes the tickets' lines for which isWanted returns true.
+func decodeTickets(lines []byte, isWanted func(line []byte) bool) (tickets []Ticket, err error) {
+	n := 0
 	for line := range bytes.Lines(lines) {
-		if !mayHaveNumber(line, number) {
+		n++
+		if !isWanted(line) {
 			continue
 		}
 
 		var t Ticket
 		if err := readLine(&line, &t); err != nil {
-			return Day{}, fmt.Errorf("read a day's file: ticket %s: %w", number, err)
+			return nil, fmt.Errorf("read a day's file: ticket %d: %w", n, err)
 		}
-		if t.Number() == number {
-			d.Tickets = append(d.Tickets, t)
-		}
+		tickets = append(tickets, t)
 	}
-	return d, nil
+	return tickets, nil
 }
 
 // mayHaveNumber reports whether a number ends with the digits of Ticket.No in a ticket's line. In

@@ -78,3 +78,36 @@ func checkNumbers(t *testing.T, file []byte) {
 		}
 	}
 }
+
+func TestASearchForAPersonOrDeskNeedsOnlyTheTicketsThatMentionThem(t *testing.T) {
+	day := history.Day{Traced: []queue.Traced{{At: 1, What: "sign_in", Person: "anna"}}}
+	for _, move := range []queue.Move{
+		{Clerk: "Anna", Desk: "d1", Machine: "m1"},
+		{Clerk: "anna", Desk: "d10"},
+		{Clerk: `Żaneta "<Z>" & \`, Desk: "d2", Machine: "m2"},
+		{Machine: "kiosk"},
+	} {
+		day.Tickets = append(day.Tickets, history.Ticket{Series: "A", No: len(day.Tickets), Moves: []queue.Move{move}})
+	}
+	day.Count = len(day.Tickets)
+	file, err := day.Encode()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for filter, tickets := range map[audittrail.Filter]int{
+		{Person: "anna", Name: "Anna"}: 2,
+		{Person: "anna"}:               1,
+		{Name: `Żaneta "<Z>" & \`}:     1,
+		{Desk: "d1"}:                   1,
+		{Machine: "m2"}:                1,
+	} {
+		part, err := history.DecodeMentions(file, filter.TicketMentions()...)
+		if err != nil || len(part.Tickets) != tickets {
+			t.Errorf("%s: got %d tickets and the error %v, want %d tickets", filter, len(part.Tickets), err, tickets)
+		}
+		if got, want := audittrail.Search(filter, part), audittrail.Search(filter, day); !slices.Equal(got, want) {
+			t.Errorf("%s: got the entries %v, want %v", filter, got, want)
+		}
+	}
+}

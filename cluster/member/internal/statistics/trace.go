@@ -66,6 +66,9 @@ func (a *archive) readFor(f audittrail.Filter, address manifest.Sum) (history.Da
 	if f.Ticket != "" {
 		return history.DecodeNumber(file, f.Ticket)
 	}
+	if texts := f.TicketMentions(); texts != nil {
+		return history.DecodeMentions(file, texts...)
+	}
 	return history.Decode(file)
 }
 
@@ -77,7 +80,7 @@ type bounds struct{ days, entries int }
 
 // search returns a [cluster.Traces] with the newest matching entries. They come from unsealed, the
 // matches in the unsealed days, and from the last b.days of the sealed days, which it loads with
-// read.
+// read. It skips the days that are too early for a page that is full already.
 func (b bounds) search(
 	q audittrail.Query, sealed []sealedDay, unsealed []queue.Traced, zone *time.Location, read func(sealedDay) (history.Day, error),
 ) (any, error) {
@@ -88,7 +91,13 @@ func (b bounds) search(
 	}
 
 	matches.add(unsealed)
-	for _, d := range slices.Backward(sealed) {
+	for i, d := range slices.Backward(sealed) {
+		// A file ends when the next begins. Its own date counts too, since a wrong clock can put dates out of order.
+		hasNext := i+1 < len(sealed)
+		if hasNext && matches.isFullFrom(max(d.completeFrom(zone), sealed[i+1].completeFrom(zone))) {
+			continue
+		}
+
 		day, err := read(d)
 		switch {
 		case errors.Is(err, errNotHere):
@@ -122,6 +131,11 @@ func (n *newestMatches) add(found []queue.Traced) {
 	}
 	slices.SortStableFunc(n.kept, audittrail.Newer)
 	n.kept = slices.Clip(n.kept[:min(len(n.kept), n.limit)])
+}
+
+// isFullFrom reports whether the matches from a time on fill the page, and another page follows.
+func (n *newestMatches) isFullFrom(at queue.Moment) bool {
+	return n.found > n.limit && n.kept[len(n.kept)-1].At >= at
 }
 
 func (n *newestMatches) result() cluster.Traces {

@@ -51,6 +51,30 @@ func TestPagingReturnsEveryEntryOnce(t *testing.T) {
 	})
 }
 
+func TestAFullPageReadsNoEarlierDays(t *testing.T) {
+	var sealed []sealedDay
+	days := make(map[string]history.Day)
+	for day := range 20 {
+		date := calendar.DateOf(at(day, 12).Time(), time.UTC).String()
+		sealed = append(sealed, sealedDay{date: date})
+		days[date] = history.Day{Traced: []queue.Traced{{At: at(day, 8)}, {At: at(day, 12)}}}
+	}
+
+	reads := 0
+	got, err := bounds{days: 92, entries: 3}.search(audittrail.Query{}, sealed, nil, time.UTC, func(d sealedDay) (history.Day, error) {
+		reads++
+		return days[d.date], nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	// Two files fill the page, and the file before them may reach into its first day.
+	if page := got.(cluster.Traces); reads != 3 || len(page.Entries) != 3 || page.Older == nil {
+		t.Errorf("%d files are read for %+v, want 3 files, a full page and a cursor", reads, page)
+	}
+}
+
 // at returns a day and hour in a fixed year.
 func at(day, hour int) queue.Moment {
 	return queue.At(time.Date(2026, 1, 1+day, hour, 0, 0, 0, time.UTC))
