@@ -78,7 +78,7 @@ func TestPeopleAheadComeTrue(t *testing.T) {
 				t.Fatalf("%s: %d ahead before, %d on paper, %d after", e.Number, before, e.Ahead, o.Ahead(e.Ticket, o.Now))
 			}
 		}
-		list, all := o.InOrder("d1", o.Now), o.AheadOfAll(o.Now)
+		list, all := o.InOrder("d1", o.Now), o.Lines(o.Now).AheadOfAll()
 		if len(list) != o.CountWaiting() {
 			t.Fatalf("%d wait, and the list has %d", o.CountWaiting(), len(list))
 		}

@@ -52,7 +52,7 @@ func TestInterruptedTicketsKeepTheirPlacesWithoutAWait(t *testing.T) {
 	if got := answers.Department("civil").People; got != 0 {
 		t.Errorf("got %d ahead in the department, want nobody", got)
 	}
-	all := q.AheadOfAll(q.Now)
+	all := q.Lines(q.Now).AheadOfAll()
 	for place, ticket := range q.Tickets {
 		told := answers.Standing(ticket).With(&f, q.Now)
 		if told.Ahead != place || all[ticket.ID] != place || told.Wait.Known || told.Near() {

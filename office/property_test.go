@@ -26,7 +26,7 @@ import (
 // invariants lists the invariants that hold after every command.
 var invariants = []func(*office.State) error{
 	numbersAreUnique, desksAndTicketsAgree, nothingIsLost, historyGoesOn, legsAddUp, phaseFieldsAreCleared, attendanceAgrees, breaksAreIdle, oneDeskEach, somebodyIsOffered,
-	routineIsCurrent, joinsAgree,
+	routineIsCurrent, joinsAgree, sharedCountsAgree,
 }
 
 func TestInvariants(t *testing.T) {

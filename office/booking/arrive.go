@@ -53,7 +53,7 @@ func (s *State) CheckIn(q *queue.State, code string, now queue.Moment) (Booking,
 	}
 
 	// Check-in follows the rules for a ticket issued at a desk, not the limits of the kiosk.
-	return b, q.OfferAtDesk(b.Service, now).Refusal
+	return b, q.RefusesAtDesk(b.Service)
 }
 
 func (c Arrive) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {

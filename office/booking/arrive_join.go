@@ -11,13 +11,18 @@ func (s *State) OfTicket(id queue.TicketID) (Booking, bool) {
 	return valueOf(s.find(func(b *Booking) bool { return b.Phase == Arrived && b.Ticket == id }))
 }
 
+// IsJoinable reports whether b is one of today's bookings that t could join.
+func (s *State) IsJoinable(q *queue.State, t queue.Ticket, b Booking) bool {
+	return b.Phase == Booked && s.Zone.Date(b.At) == s.Zone.Date(q.Now) && q.MayJoin(t, b.Service)
+}
+
 // Joinable returns today's bookings that t could join, sorted by time. The bookings for t's own
 // service come first.
 func (s *State) Joinable(q *queue.State, t queue.Ticket) []Booking {
 	var same, others []Booking
 	for _, b := range s.On(s.Zone.Date(q.Now)) {
 		switch {
-		case b.Phase != Booked || !q.MayJoin(t, b.Service): // not joinable
+		case !s.IsJoinable(q, t, b):
 		case b.Service == t.Service:
 			same = append(same, b)
 		default:

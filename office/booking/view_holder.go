@@ -162,7 +162,7 @@ func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 // givesTicket reports whether the holder of one of today's bookings could still come and check in.
 func (s *State) givesTicket(q *queue.State, b Booking, now queue.Moment) bool {
 	_, closes := q.HoursOf(b.Service)
-	return now < closes && q.OfferAtDesk(b.Service, now).Refusal == nil
+	return now < closes && q.RefusesAtDesk(b.Service) == nil
 }
 
 // delayingStop returns a stop that may delay an appointment of today, or false if there is none. The ticket that its

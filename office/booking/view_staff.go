@@ -59,12 +59,7 @@ func (v Viewer) Receives(p *plan.Plan, id plan.ServiceID) bool {
 	if v.Desk.ID == "" {
 		return false
 	}
-	if v.isOwn(p, id) {
-		return true
-	}
-
-	front, exists := p.FrontDepartment()
-	return exists && front.ID == v.Desk.Department
+	return v.isOwn(p, id) || p.IsFrontDepartment(v.Desk.Department)
 }
 
 // TakesOver reports whether the viewer's desk will serve an appointment as the stand-in for an absent colleague. Nobody

@@ -71,6 +71,12 @@ func Read(s *queue.State, at queue.Moment) Later {
 	})
 }
 
+// ReadWaits is like [Read], for a program that tells nobody how long she may step out. It leaves out
+// [Forecast.EarliestCall], which takes up to half of the work.
+func ReadWaits(s *queue.State, at queue.Moment) Later {
+	return readAllowingForAway(s, at, func(m *model) Later { return m.forecast })
+}
+
 // forecast performs all runs and collects the waits of the tickets and probes.
 func (m *model) forecast() Forecast {
 	r := newRunner(m, m.chooseStrata())

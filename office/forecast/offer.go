@@ -2,7 +2,6 @@ package forecast
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	"okienko/office/plan"
@@ -137,13 +136,8 @@ func (l load) safeMargin(s *queue.State, id plan.ServiceID, at queue.Moment) tim
 	workMinutes := service.Minutes
 	isCounted := make(map[plan.ServiceID]bool)
 
-	for i := range s.Plan.Desks {
-		offersService := slices.Contains(s.Plan.Desks[i].Services, id) || s.StandsIn(s.Plan.Desks[i].ID, id)
-		if !offersService {
-			continue
-		}
-
-		d, _ := s.DeskNow(s.Plan.Desks[i].ID) // with the services that it has now
+	for _, desk := range s.DesksOffering(id) {
+		d, _ := s.DeskNow(desk) // with the services that it has now
 		if state, _ := s.Desk(d.ID); state.Open() && len(absencesAhead(s, d.ID, at)) == 0 {
 			openDesks++
 		}

@@ -3,6 +3,7 @@ package forecast
 import (
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"slices"
 )
 
 // pace estimates how much longer or shorter today's visits are than the learned ones: overall, per
@@ -92,45 +93,55 @@ func (m *model) fit(
 // visitsToday groups today's finished visits by service and desk, and omits empty groups. A visit
 // of several people counts with its length per person.
 func (m *model) visitsToday(s *queue.State) []visitGroup {
-	all := make([]visitGroup, len(m.services)*len(m.desks))
+	groups := visitGroups{indexes: make(map[[2]int]int)}
 
 	// The state keeps routine visits in groups. Notable lists all other tickets.
 	for _, visits := range s.Routine() {
-		m.addToGroup(all, visits.Service, visits.Desk, visits.Millis...)
+		m.addToGroup(&groups, visits.Service, visits.Desk, visits.Millis...)
 	}
 	for _, i := range s.Notable() {
 		t := &s.Tickets[i]
 		if t.Phase == queue.Finished && !t.Flagged && t.IsTypicalOf(t.Service) {
-			m.addToGroup(all, t.Service, t.Desk, t.ServedMillis/int64(t.PeopleFor(t.Service)))
+			m.addToGroup(&groups, t.Service, t.Desk, t.ServedMillis/int64(t.PeopleFor(t.Service)))
 		}
 		for _, leg := range t.Legs {
 			if !leg.Flagged && t.IsTypicalOf(leg.Service) {
-				m.addToGroup(all, leg.Service, leg.Desk, leg.ServedMillis/int64(t.PeopleFor(leg.Service)))
+				m.addToGroup(&groups, leg.Service, leg.Desk, leg.ServedMillis/int64(t.PeopleFor(leg.Service)))
 			}
 		}
 	}
 
-	used := all[:0]
-	for _, group := range all {
-		if group.count > 0 {
-			used = append(used, group)
-		}
-	}
-	return used
+	return slices.DeleteFunc(groups.list, func(group visitGroup) bool { return group.count == 0 })
 }
 
-// addToGroup adds visits, given in milliseconds, to their group in all. It skips visits without a
-// length, and services and desks that are not in the plan.
-func (m *model) addToGroup(all []visitGroup, service plan.ServiceID, desk plan.DeskID, visits ...int64) {
+// visitGroups collects a group for each service and desk that has visits.
+type visitGroups struct {
+	list    []visitGroup
+	indexes map[[2]int]int // into list, by service and desk
+}
+
+// of returns the group of a service and a desk, and creates it if necessary.
+func (groups *visitGroups) of(service, desk int) *visitGroup {
+	i, known := groups.indexes[[2]int{service, desk}]
+	if !known {
+		i = len(groups.list)
+		groups.indexes[[2]int{service, desk}] = i
+		groups.list = append(groups.list, visitGroup{service: service, desk: desk})
+	}
+	return &groups.list[i]
+}
+
+// addToGroup adds visits, given in milliseconds, to their group. It skips visits without a length,
+// and services and desks that are not in the plan.
+func (m *model) addToGroup(groups *visitGroups, service plan.ServiceID, desk plan.DeskID, visits ...int64) {
 	i, known := m.service(service)
 	j, deskKnown := m.desk(desk)
 	if !known || !deskKnown {
 		return
 	}
 
-	group := &all[i*len(m.desks)+j]
+	group := groups.of(i, j)
 	svc := &m.services[i]
-	group.service, group.desk = i, j
 	for _, millis := range visits {
 		if millis > 0 {
 			group.count++

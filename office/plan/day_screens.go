@@ -71,8 +71,8 @@ func (o Opening) Includes(t time.Time) bool {
 // any other date.
 func (d Day) QueueHours(has func(DepartmentID) bool) (work, tickets calendar.Span) {
 	var spans []calendar.Span
-	for _, s := range d.today.Services {
-		if service, _ := d.plan.Service(s.Service); has(service.Department) {
+	for s, service := range d.today.withSettings(d.plan) {
+		if has(service.Department) {
 			spans = append(spans, s.Hours)
 		}
 	}

@@ -1,6 +1,9 @@
 package plan
 
-import "okienko/office/calendar"
+import (
+	"okienko/office/calendar"
+	"slices"
+)
 
 // Today holds the live state of the current business day, as far as it overrides the plan: the
 // queue's hours, stops of tickets, and who is at the desks. [Days.On] applies it to its date.
@@ -35,12 +38,32 @@ func (t Today) service(id ServiceID) (ServiceToday, bool) {
 	return find(t.Services, func(s *ServiceToday) bool { return s.Service == id })
 }
 
+// withSettings yields each of today's services with its settings, which are zero if the plan lacks the
+// service. Both lists usually have the same order, so each search begins where the last one ended.
+func (t Today) withSettings(p *Plan) func(yield func(ServiceToday, Service) bool) {
+	return func(yield func(ServiceToday, Service) bool) {
+		rest := p.Services
+		for _, today := range t.Services {
+			var settings Service
+			if i := slices.IndexFunc(rest, func(s Service) bool { return s.ID == today.Service }); i >= 0 {
+				settings, rest = rest[i], rest[i+1:]
+			} else {
+				settings, _ = p.Service(today.Service)
+			}
+
+			if !yield(today, settings) {
+				return
+			}
+		}
+	}
+}
+
 // hoursOf returns the hours in which the matching services give tickets, and whether staff have
 // changed these hours.
 func (t Today) hoursOf(p *Plan, match func(Service) bool) (hours calendar.Span, changed bool) {
 	var openHours, ticketHours []calendar.Span
-	for _, s := range t.Services {
-		if service, _ := p.Service(s.Service); match(service) {
+	for s, service := range t.withSettings(p) {
+		if match(service) {
 			tickets, _ := s.tickets()
 			openHours = append(openHours, s.Hours)
 			ticketHours = append(ticketHours, tickets)

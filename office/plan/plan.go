@@ -259,6 +259,16 @@ func (p *Plan) StatusPage() string {
 	return p.StatusAddress
 }
 
+// IsFrontDepartment reports whether a department is the [Plan.FrontDepartment]. For most departments it
+// reads only one name, so it suits a loop.
+func (p *Plan) IsFrontDepartment(id DepartmentID) bool {
+	if own, _ := p.Department(id); p.FrontOffice == "" && !own.Name.IsFrontOffice() {
+		return false
+	}
+	front, exists := p.FrontDepartment()
+	return exists && front.ID == id
+}
+
 // FrontDepartment returns the department to which residents are sent for help: FrontOffice if set,
 // otherwise the first whose name marks it as a front office.
 func (p *Plan) FrontDepartment() (Department, bool) {

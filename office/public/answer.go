@@ -48,6 +48,7 @@ type Answers struct {
 	stages   queue.Stages                      // who is told that nobody calls, and from when
 	waiting  map[plan.ServiceID]int            // the number of waiting tickets, except those early for an appointment
 	despite  map[plan.ServiceID]int            // how many of these ignore a closure; see queue.Ticket.IgnoresClosure
+	lines    *queue.Lines                      // counts the people ahead
 	staffing map[plan.ServiceID]staffing       // a cache of staffingOf
 	offers   map[plan.ServiceID]forecast.Offer // a cache of offer
 	standIns map[plan.ServiceID]bool           // a cache of hasStandIn
@@ -74,6 +75,7 @@ func Ask(s *queue.State, f *forecast.Forecast, at queue.Moment) Answers {
 		day:      s.Planned(),
 		callers:  s.Callers(at),
 		stages:   s.Stages(at),
+		lines:    s.Lines(at),
 		waiting:  waiting,
 		despite:  despite,
 		staffing: make(map[plan.ServiceID]staffing),
@@ -85,20 +87,30 @@ func Ask(s *queue.State, f *forecast.Forecast, at queue.Moment) Answers {
 // Service returns the answer for somebody who would take a ticket of the given class now: ordinary
 // or preferential.
 func (answers Answers) Service(id plan.ServiceID, class queue.Class) Answer {
-	r := answers.readService(id, class)
+	r := answers.readService(id, class).counted(answers.lines)
 	return Answer{People: r.ahead, services: []serviceReading{r}}.With(answers.forecast, answers.at)
 }
 
 // Offer returns the same as forecast.Forecast.Offer, but counts the people ahead only once for each service.
 func (answers Answers) Offer(id plan.ServiceID) forecast.Offer {
-	return answers.offer(id).With(answers.forecast)
+	o := answers.offer(id)
+	if o.Refusal == nil {
+		o.Waiting = answers.AheadOfNew(id)
+	}
+	return o.With(answers.forecast)
 }
 
-// offer returns a service's offer without a forecast.
+// AheadOfNew returns how many people would be ahead of an ordinary ticket taken now, even if only
+// staff can issue one.
+func (answers Answers) AheadOfNew(id plan.ServiceID) int {
+	return answers.lines.AheadOfNew(id, queue.Ordinary)
+}
+
+// offer returns a service's offer without a forecast, and without the people ahead.
 func (answers Answers) offer(id plan.ServiceID) forecast.Offer {
 	o, known := answers.offers[id]
 	if !known {
-		o = new(forecast.Forecast).Offer(answers.state, id, answers.at)
+		o = new(forecast.Forecast).Uncounted(answers.state, id, answers.at)
 		answers.offers[id] = o
 	}
 	return o
@@ -111,6 +123,7 @@ func (answers Answers) Department(id plan.DepartmentID) Answer {
 }
 
 func (answers Answers) answerFor(r queueReading) Answer {
+	r = r.counted(answers.lines)
 	answer := Answer{Offer: Offer{Status: Closed}, People: r.ahead(), services: r.services}
 	return answer.With(answers.forecast, answers.at)
 }
@@ -122,7 +135,7 @@ func (answers Answers) Ticket(id queue.TicketID) Answer {
 	if t.Phase != queue.Waiting {
 		return Answer{}
 	}
-	r := answers.readWaiting(&t, answers.state.Ahead(id, answers.at))
+	r := answers.readWaiting(&t, answers.lines.Ahead(id))
 	return Answer{People: r.Ahead, Booked: r.Booked, ticket: &r}.With(answers.forecast, answers.at)
 }
 

@@ -127,7 +127,7 @@ type serviceReading struct {
 	class         queue.Class
 	at            queue.Moment   // when it was read
 	offer         forecast.Offer // whether a ticket would be refused; not this package's Offer
-	ahead         int            // how many were ahead of a new ticket then
+	ahead         int            // how many were ahead of a new ticket then; set by counted
 	waiting       int            // see ServiceOffer.Waiting
 	pool          int            // see ServiceOffer.Pool
 	staffing      staffing
@@ -153,8 +153,8 @@ func (answers Answers) readQueues() (all []queueReading) {
 func (answers Answers) readQueue(id plan.DepartmentID) queueReading {
 	r := queueReading{department: id}
 	pools := poolsOf(&answers.state.Plan, id)
-	for _, service := range answers.state.Plan.Services {
-		if service.Department == id && answers.state.Listed(service) {
+	for i := range answers.state.Plan.Services {
+		if service := &answers.state.Plan.Services[i]; service.Department == id && answers.state.Listed(*service) {
 			r.waiting += answers.waiting[service.ID]
 			reading := answers.readService(service.ID, queue.Ordinary)
 			reading.pool = pools[service.ID]
@@ -164,7 +164,7 @@ func (answers Answers) readQueue(id plan.DepartmentID) queueReading {
 	return r
 }
 
-// readService reads a service, for a new ticket of the given class.
+// readService reads a service, for a new ticket of the given class. It does not count the people ahead.
 func (answers Answers) readService(id plan.ServiceID, class queue.Class) serviceReading {
 	s := answers.state
 	r := serviceReading{
@@ -177,14 +177,6 @@ func (answers Answers) readService(id plan.ServiceID, class queue.Class) service
 		waiting:  answers.waiting[id],
 	}
 
-	// The offer has counted the people ahead only for an ordinary ticket that is not refused. In
-	// other cases they are counted here.
-	r.ahead = r.offer.Waiting
-	isRefusedWithQueue := r.offer.Refusal != nil && answers.waiting[id] > 0
-	if class != queue.Ordinary || isRefusedWithQueue {
-		r.ahead = s.AheadOfNew(id, class, answers.at)
-	}
-
 	if s.Day.Open && !answers.day.Rests(id) { // a resting service is out of use, and has no hours
 		r.hours = s.Day.Of(id)
 		r.hours.Opens = max(r.hours.Opens, s.Day.Opens)
@@ -194,6 +186,24 @@ func (answers Answers) readService(id plan.ServiceID, class queue.Class) service
 	}
 
 	r.stop, _ = s.WithoutTickets(id, answers.at) // zero if there is no stop
+	return r
+}
+
+// counted returns the reading with the number of people ahead. That stays zero if an ordinary ticket
+// is refused and nobody waits for the service.
+func (r serviceReading) counted(lines *queue.Lines) serviceReading {
+	if r.class != queue.Ordinary || r.offer.Refusal == nil || r.waiting > 0 {
+		r.ahead = lines.AheadOfNew(r.id, r.class)
+	}
+	return r
+}
+
+// counted returns a copy of the reading with the number of people ahead in each service.
+func (r queueReading) counted(lines *queue.Lines) queueReading {
+	r.services = slices.Clone(r.services)
+	for i, service := range r.services {
+		r.services[i] = service.counted(lines)
+	}
 	return r
 }
 

@@ -116,8 +116,8 @@ func (answers Answers) readStaffing(id plan.ServiceID, ignoresClosure bool) (sta
 
 // hasFreeDesk reports whether some open desk that serves a service has no ticket.
 func (answers Answers) hasFreeDesk(id plan.ServiceID) bool {
-	for _, d := range answers.state.Desks {
-		if d.Open() && d.Ticket == "" && answers.state.Serves(d.ID, id, answers.at) {
+	for i := range answers.state.Desks {
+		if d := &answers.state.Desks[i]; d.Ticket == "" && d.Open() && answers.state.Serves(d.ID, id, answers.at) {
 			return true
 		}
 	}

@@ -173,13 +173,12 @@ func baseReading(s *queue.State, t *queue.Ticket) ticketReading {
 	return r
 }
 
-// readTickets returns the tickets at the given indexes.
+// readTickets returns the tickets at the given indexes, without the people ahead of them.
 func (answers Answers) readTickets(indexes []int) []ticketReading {
 	all := make([]ticketReading, 0, len(indexes))
-	ahead := answers.state.AheadOfAll(answers.at)
 	for _, i := range indexes {
 		t := &answers.state.Tickets[i]
-		all = append(all, answers.readTicket(t, ahead[t.ID]))
+		all = append(all, answers.readTicket(t, 0))
 	}
 	return all
 }

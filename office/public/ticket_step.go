@@ -79,7 +79,7 @@ type Standing struct{ reading *ticketReading }
 func (answers Answers) Standing(t queue.Ticket) Standing {
 	ahead := 0
 	if t.Phase == queue.Waiting {
-		ahead = answers.state.Ahead(t.ID, answers.at)
+		ahead = answers.lines.Ahead(t.ID)
 	}
 	return Standing{new(answers.readTicket(&t, ahead))}
 }

@@ -30,8 +30,8 @@ type Live struct {
 	Today   Today     `json:"today,omitzero"`
 }
 
-// Reading is a copy of the public parts of the state, still without expected waits. It holds no
-// reference to the state.
+// Reading is a copy of the public parts of the state, still without expected waits and without the
+// people ahead. It holds no reference to the state.
 type Reading struct {
 	at      queue.Moment
 	day     queue.Day
@@ -39,6 +39,7 @@ type Reading struct {
 	tickets []ticketReading
 	board   Board
 	today   Today
+	excerpt *queue.State // in which With counts the people ahead
 }
 
 // Read copies the public parts of the state, as of at. [Reading.With] completes the result.
@@ -56,7 +57,7 @@ func Read(s *office.State, at queue.Moment) Reading {
 // read is like [Read], but includes only the tickets at the given indexes.
 func read(s *office.State, tickets []int, at queue.Moment) Reading {
 	q := &s.Queue
-	r := Reading{at: at}
+	r := Reading{at: at, excerpt: q.Excerpt(nil)}
 	r.day = queue.Day{
 		Date:   q.Day.Date,
 		Open:   q.Day.Open,
@@ -102,7 +103,7 @@ func areDrills(alerts []signage.Alert) bool {
 	return !slices.ContainsFunc(alerts, func(alert signage.Alert) bool { return !alert.Drill })
 }
 
-// With completes the reading with a forecast. The forecast may be a little older than the reading,
+// With counts the people ahead, and completes the reading with a forecast. The forecast may be a little older than the reading,
 // so that a call can be published without waiting for the next forecast.
 func (r Reading) With(f *forecast.Forecast) Live {
 	live := Live{
@@ -113,10 +114,14 @@ func (r Reading) With(f *forecast.Forecast) Live {
 		Today:   r.today,
 	}
 
+	lines := r.excerpt.Lines(r.at)
 	for i, q := range r.queues {
-		live.Queues[i] = q.withForecast(f, r.at)
+		live.Queues[i] = q.counted(lines).withForecast(f, r.at)
 	}
+
+	ahead := lines.AheadOfAll()
 	for i, t := range r.tickets {
+		t.Ahead = ahead[t.id]
 		live.Tickets[i] = t.withForecast(f, r.at)
 	}
 	return live

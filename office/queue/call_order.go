@@ -239,7 +239,8 @@ func (s *State) InOrder(id plan.DeskID, at Moment) []Ticket {
 func (s *State) inOrder(all []order.Candidate, id plan.DeskID, at Moment) []Ticket {
 	shift := s.Shift(id)
 	rules := s.OrderRules()
-	shift.Takes = s.visitMillis(all)
+	shift.Takes = make([]int64, len(s.Plan.Services))
+	s.fillVisitMillis(shift.Takes, all)
 
 	line := order.Line(all, &shift, &rules, int64(at))
 	list := slices.Grow([]Ticket(nil), len(line))

@@ -213,7 +213,8 @@ func (c Callers) Serve(id plan.ServiceID) bool {
 // Served reports whether any desk can call tickets of a service, by the plan or by help that staff
 // have ordered. It ignores current staffing, since desks may open later.
 func (s *State) Served(id plan.ServiceID) bool {
-	if s.Plan.Served(id) {
+	hasOwnDesk := s.indexes.coversDesks(&s.Plan) && len(s.indexes.offering[id]) > 0 // a quick answer
+	if hasOwnDesk || s.Plan.Served(id) {
 		return true
 	}
 	service, _ := s.Plan.Service(id)

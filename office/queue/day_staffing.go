@@ -86,12 +86,7 @@ func (s *State) vacantDesks(id plan.ServiceID) (vacant []plan.DeskID) {
 		anyMoved  bool          // a clerk works in another room today
 		anyStayed bool          // a clerk works in her usual room
 	)
-	for i := range s.Plan.Desks {
-		desk := s.Plan.Desks[i].ID
-		if !s.Offers(desk, id) {
-			continue
-		}
-
+	for _, desk := range s.DesksOffering(id) {
 		d, _ := s.Desk(desk)
 
 		// d.Out is the note that a clerk left on signing out. A desk that matches no case has a
@@ -162,6 +157,10 @@ func (s *State) staffingToday(id plan.ServiceID) plan.ServiceToday {
 // presentInAbsence returns the desks that have an absence today, and at which somebody works all the same.
 func (s *State) presentInAbsence() (list []plan.DeskID) {
 	planned := s.plannedAbsences()
+	if !planned.HasAbsences() {
+		return nil
+	}
+
 	for i := range s.Desks {
 		if d := &s.Desks[i]; d.isAttended() && planned.Absent(d.ID) {
 			list = append(list, d.ID)

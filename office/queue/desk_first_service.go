@@ -65,9 +65,10 @@ func resetOtherFirstWeights(shifts []order.Shift, service int) {
 		return
 	}
 
-	for _, shift := range shifts {
+	for i, shift := range shifts {
 		if putsOtherFirst(shift) {
-			shift.Weights[slices.Index(shift.Weights, firstWeight)] = defaultWeight
+			shifts[i].Weights = slices.Clone(shift.Weights) // other counts share the list
+			shifts[i].Weights[slices.Index(shift.Weights, firstWeight)] = defaultWeight
 		}
 	}
 }

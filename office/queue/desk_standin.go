@@ -50,6 +50,16 @@ func (s *State) StandsIn(id plan.DeskID, service plan.ServiceID) bool {
 	return false
 }
 
+// hasStandIn reports whether [State.StandsIn] is true of any desk.
+func (s *State) hasStandIn(service plan.ServiceID) bool {
+	for id := range s.resolved().covers { // the order does not affect the result
+		if s.StandsIn(id, service) {
+			return true
+		}
+	}
+	return false
+}
+
 // Offers reports whether a desk currently has a service, as its own or as a stand-in.
 func (s *State) Offers(id plan.DeskID, service plan.ServiceID) bool {
 	return slices.Contains(s.plannedDesk(id).Services, service) || s.StandsIn(id, service)

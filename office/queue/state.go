@@ -127,19 +127,24 @@ func (s *State) AtLevel(level int) bool { return s.Level == 0 || s.Level >= leve
 // Index rebuilds the lookup tables. It must be called after decoding a state, before any other
 // use.
 func (s *State) Index() {
+	s.indexes = indexPlan(&s.Plan)
+	s.today = s.resolved()
+	s.indexTickets()
+	s.indexPrinters()
+}
+
+// indexTickets rebuilds the lookup tables of the tickets.
+func (s *State) indexTickets() {
 	s.byID = make(map[TicketID]int, len(s.Tickets))
 	s.byNumber = make(map[number]int, len(s.Tickets))
 	s.issuedCount = make(map[plan.ServiceID]int)
 	s.live = nil
 	s.parked = nil
-	s.indexes = indexPlan(&s.Plan)
-	s.today = s.resolved()
 	s.routine = routine{groupIndex: make(map[visitKey]int)}
 
 	for i := range s.Tickets {
 		s.indexTicket(i)
 	}
-	s.indexPrinters()
 }
 
 // indexTicket adds ticket i to the lookup tables.

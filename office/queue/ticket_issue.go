@@ -113,7 +113,7 @@ func (c IssueTicket) apply(s *State, at Moment) ([]Event, *Refusal) {
 
 // issuedEvent returns the event for a new ticket.
 func (s *State) issuedEvent(ticket *Ticket, at Moment) TicketIssued {
-	ahead := s.ahead(ticket, at)
+	ahead := s.Lines(at).ahead(ticket, at)
 	return TicketIssued{
 		Ticket:   ticket.ID,
 		Number:   ticket.Number(),
@@ -186,7 +186,10 @@ const afterAllNumbers = 1 << 20
 // Offer returns the availability of a service at a kiosk. Package forecast adds the expected wait
 // and whether there is still time today.
 func (s *State) Offer(id plan.ServiceID, at Moment) Offer {
-	return s.offer(id, at, s.Refuses(id, at))
+	if r := s.Refuses(id, at); r != nil {
+		return Offer{Refusal: r}
+	}
+	return Offer{Waiting: s.AheadOfNew(id, Ordinary, at)}
 }
 
 // Refuses returns why a kiosk may not issue a ticket for a service now, or nil if it may. It is
@@ -198,18 +201,9 @@ func (s *State) Refuses(id plan.ServiceID, at Moment) *Refusal {
 	return s.checkKioskLimits(id, at)
 }
 
-// OfferAtDesk returns the availability of a service for tickets issued by staff, to which hours,
-// stops and quotas do not apply.
-func (s *State) OfferAtDesk(id plan.ServiceID, at Moment) Offer {
-	return s.offer(id, at, s.checkService(id))
-}
-
-func (s *State) offer(id plan.ServiceID, at Moment, r *Refusal) Offer {
-	if r != nil {
-		return Offer{Refusal: r}
-	}
-	return Offer{Waiting: s.AheadOfNew(id, Ordinary, at)}
-}
+// RefusesAtDesk is like [State.Refuses] for tickets issued by staff, to which hours, stops and quotas
+// do not apply.
+func (s *State) RefusesAtDesk(id plan.ServiceID) *Refusal { return s.checkService(id) }
 
 // checkService refuses a service for which nobody, not even staff, can issue a ticket now.
 func (s *State) checkService(id plan.ServiceID) *Refusal {

@@ -17,29 +17,82 @@ import (
 // certain desk or clerk, and "held" while a machine may be calling it offline ([Ticket.Held]). A
 // desk "helps" with a service of another department; see service_overflow.go.
 
+// Lines counts the people ahead, for one state and one moment. It does the work that the counts share
+// only once, so use one Lines for many services or tickets. It is valid until the state changes, and
+// is not safe for concurrent use.
+type Lines struct {
+	state *State
+	at    Moment
+
+	// These are filled on demand.
+	waiting    []waitingTicket             // the tickets that compete for calls
+	shifts     map[plan.DeskID]order.Shift // their lists must not be modified
+	takes      []int64                     // see order.Shift.Takes
+	aheadOfNew map[newcomer]int
+}
+
+// waitingTicket is a waiting ticket that is not held, with what decides whom it delays.
+type waitingTicket struct {
+	*Ticket
+	service       int // index in the plan, or -1
+	isReserved    bool
+	isInterrupted bool
+}
+
+// newcomer is somebody who would take a ticket now.
+type newcomer struct {
+	service plan.ServiceID
+	class   Class
+}
+
+// Lines returns the lines of waiting people at a moment. It computes nothing yet.
+func (s *State) Lines(at Moment) *Lines {
+	return &Lines{state: s, at: at, shifts: make(map[plan.DeskID]order.Shift), aheadOfNew: make(map[newcomer]int)}
+}
+
+// Ahead is [Lines.Ahead], for a caller with a single question.
+func (s *State) Ahead(id TicketID, at Moment) int { return s.Lines(at).Ahead(id) }
+
+// AheadOfNew is [Lines.AheadOfNew], for a caller with a single question.
+func (s *State) AheadOfNew(id plan.ServiceID, class Class, at Moment) int {
+	return s.Lines(at).AheadOfNew(id, class)
+}
+
 // Ahead returns the number of tickets that would be called before a waiting ticket, at the desks
 // that may call it, if nobody else came. It is zero for a ticket that is not waiting.
-func (s *State) Ahead(id TicketID, at Moment) int {
-	t, _ := s.Ticket(id)
+func (l *Lines) Ahead(id TicketID) int {
+	t, _ := l.state.Ticket(id)
 	if t.Phase != Waiting {
 		return 0
 	}
-	return s.ahead(&t, at)
+	return l.ahead(&t, l.at)
 }
 
-// AheadOfNew returns what [State.Ahead] would be for a ticket taken now.
-func (s *State) AheadOfNew(id plan.ServiceID, class Class, at Moment) int {
-	service, _ := s.Plan.Service(id)
-	at = max(at, s.Now) // a window's clock may be a little behind the newest ticket
-	newTicket := Ticket{Service: id, Series: service.Series, No: afterAllNumbers, Class: class, Reference: at}
-	return s.ahead(&newTicket, at)
+// AheadOfNew returns what [Lines.Ahead] would be for a ticket taken now.
+func (l *Lines) AheadOfNew(id plan.ServiceID, class Class) int {
+	ahead, known := l.aheadOfNew[newcomer{id, class}]
+	if known {
+		return ahead
+	}
+
+	s := l.state
+	at := max(l.at, s.Now) // a window's clock may be a little behind the newest ticket
+	newTicket := Ticket{Service: id, No: afterAllNumbers, Class: class, Reference: at}
+	if i := s.serviceIndex(id); i >= 0 {
+		newTicket.Series = s.Plan.Services[i].Series
+	}
+
+	ahead = l.ahead(&newTicket, at)
+	l.aheadOfNew[newcomer{id, class}] = ahead
+	return ahead
 }
 
-// AheadOfAll returns [State.Ahead] for every waiting ticket. It simulates each service's calls
+// AheadOfAll returns [Lines.Ahead] for every waiting ticket. It simulates each service's calls
 // once, where Ahead would do so for every ticket.
-func (s *State) AheadOfAll(at Moment) map[TicketID]int {
+func (l *Lines) AheadOfAll() map[TicketID]int {
+	s := l.state
 	if !s.AtLevel(feature.AheadByCallOrder) {
-		return s.aheadOfAllByScore(at)
+		return s.aheadOfAllByScore(l.at)
 	}
 
 	ahead := make(map[TicketID]int, len(s.live))
@@ -51,7 +104,7 @@ func (s *State) AheadOfAll(at Moment) map[TicketID]int {
 
 		// The calls simulated for one ticket also give the position of every ticket that shares its
 		// queue.
-		for n, other := range s.upcomingCalls(t, at) {
+		for n, other := range l.upcomingCalls(t, l.at) {
 			sharesQueue := other.Service == t.Service && !t.isReservedOrHeld() && !other.isReservedOrHeld()
 			if other == t || sharesQueue {
 				ahead[other.ID] = n
@@ -69,19 +122,45 @@ func (t *Ticket) isReservedOrHeld() bool {
 }
 
 // ahead is Ahead for a ticket that need not be in the state yet.
-func (s *State) ahead(t *Ticket, at Moment) int {
-	if !s.AtLevel(feature.AheadByCallOrder) {
-		return s.aheadByScore(t, at)
+func (l *Lines) ahead(t *Ticket, at Moment) int {
+	if !l.state.AtLevel(feature.AheadByCallOrder) {
+		return l.state.aheadByScore(t, at)
 	}
-	return max(0, slices.Index(s.upcomingCalls(t, at), t))
+	return max(0, slices.Index(l.upcomingCalls(t, at), t))
+}
+
+// waitingTickets returns the waiting tickets that are not held, in order of issue.
+func (l *Lines) waitingTickets() []waitingTicket {
+	if l.waiting != nil {
+		return l.waiting
+	}
+
+	s := l.state
+	l.waiting = make([]waitingTicket, 0, len(s.live))
+	for _, i := range s.live {
+		if t := &s.Tickets[i]; t.Phase == Waiting && !t.Held() {
+			l.waiting = append(l.waiting, s.asWaiting(t))
+		}
+	}
+	return l.waiting
+}
+
+func (s *State) asWaiting(t *Ticket) waitingTicket {
+	return waitingTicket{
+		Ticket:        t,
+		service:       s.serviceIndex(t.Service),
+		isReserved:    t.isReservedOrHeld(),
+		isInterrupted: s.IsInterrupted(t.Service),
+	}
 }
 
 // upcomingCalls returns the waiting tickets, including the given one, in the order in which the
 // desks that may call the given ticket would call them. Nobody knows which desk will be free first,
 // so the desks count as one desk that works as fast as they do together.
-func (s *State) upcomingCalls(ticket *Ticket, at Moment) []*Ticket {
+func (l *Lines) upcomingCalls(ticket *Ticket, at Moment) []*Ticket {
+	s := l.state
 	candidate := s.Candidate(ticket)
-	shifts := s.shiftsFor(ticket.Service, &candidate, at)
+	shifts := l.shiftsFor(ticket.Service, &candidate, at)
 
 	// One clerk's choice to call another service first does not delay this ticket, as long as a
 	// colleague has made no such choice.
@@ -99,26 +178,19 @@ func (s *State) upcomingCalls(ticket *Ticket, at Moment) []*Ticket {
 	// Collect the other tickets that compete for these desks. The two lists have the same order.
 	var candidates []order.Candidate
 	var tickets []*Ticket
+	competes := func(other *waitingTicket) bool {
+		return other.service >= 0 && (shift.Weights[other.service] != 0 || other.isReserved || shift.MayHelp(other.service))
+	}
 	add := func(other *Ticket) {
-		service := s.serviceIndex(other.Service)
-		if service < 0 {
-			return
-		}
-		isForOtherDesks := shift.Weights[service] == 0 && !shift.MayHelp(service)
-		if isForOtherDesks && !other.isReservedOrHeld() {
-			return
-		}
 		candidates = append(candidates, forMergedShift(shifts, s.Candidate(other)))
 		tickets = append(tickets, other)
 	}
 
 	// Interrupted tickets delay nobody else. Their own places are those that they will have on resuming.
-	isInterrupted := s.IsInterrupted(ticket.Service)
-	for _, i := range s.live {
-		other := &s.Tickets[i]
-		competes := other.Phase == Waiting && !other.Held() && other.ID != ticket.ID
-		if competes && (isInterrupted || !s.IsInterrupted(other.Service)) {
-			add(other)
+	own := s.asWaiting(ticket)
+	for _, other := range l.waitingTickets() {
+		if competes(&other) && other.ID != ticket.ID && (own.isInterrupted || !other.isInterrupted) {
+			add(other.Ticket)
 		}
 	}
 
@@ -127,8 +199,14 @@ func (s *State) upcomingCalls(ticket *Ticket, at Moment) []*Ticket {
 		return []*Ticket{ticket} // the idle desk calls it at once
 	}
 
-	add(ticket)
-	shift.Takes = s.visitMillis(candidates)
+	if competes(&own) {
+		add(ticket)
+	}
+	if l.takes == nil {
+		l.takes = make([]int64, len(s.Plan.Services))
+	}
+	s.fillVisitMillis(l.takes, candidates)
+	shift.Takes = l.takes
 	rules := s.OrderRules()
 
 	calls := make([]*Ticket, 0, len(candidates))
@@ -152,21 +230,27 @@ func (s *State) hasIdleDesk(shifts []order.Shift, others []order.Candidate) bool
 
 // shiftsFor returns the shifts that could call a ticket: the open desks that serve it directly, or
 // else the open desks that help with it, or else all desks that offer its service.
-func (s *State) shiftsFor(id plan.ServiceID, candidate *order.Candidate, at Moment) []order.Shift {
+func (l *Lines) shiftsFor(id plan.ServiceID, candidate *order.Candidate, at Moment) []order.Shift {
+	s := l.state
+	offering := s.DesksOffering(id)
+	owns := func(shift *order.Shift) bool { return shift.Owns(candidate) }
+
 	reserved := candidate.Desk != "" || candidate.Person != ""
-	own := s.shiftsWhere(
-		func(d *Desk) bool { return d.Open() && (reserved || s.Offers(d.ID, id)) },
-		func(shift *order.Shift) bool { return shift.Owns(candidate) },
-	)
+	possible := offering
+	if reserved {
+		possible = s.deskIDs()
+	}
+
+	own := l.shiftsWhere(possible, Desk.Open, owns)
 	hasSeveralServices := candidate.Also[0] != 0
 	if len(own) == 0 && (reserved || hasSeveralServices) { // such a ticket waits for its desk's break to end
-		own = s.shiftsWhere(func(d *Desk) bool { return d.There() }, func(shift *order.Shift) bool { return shift.Owns(candidate) })
+		own = l.shiftsWhere(s.deskIDs(), Desk.There, owns)
 	}
 	if len(own) > 0 {
 		return own
 	}
 
-	helping := s.shiftsWhere(func(d *Desk) bool { return d.Open() }, func(shift *order.Shift) bool { return shift.MayHelp(candidate.Service) })
+	helping := l.shiftsWhere(s.deskIDs(), Desk.Open, func(shift *order.Shift) bool { return shift.MayHelp(candidate.Service) })
 
 	// Before the help has begun, counting the helpers' own queue would show a crowd at a counter
 	// where nobody waits.
@@ -175,17 +259,33 @@ func (s *State) shiftsFor(id plan.ServiceID, candidate *order.Candidate, at Mome
 		return helping
 	}
 
-	return s.shiftsWhere(func(d *Desk) bool { return s.Offers(d.ID, id) }, func(*order.Shift) bool { return true })
+	return l.shiftsWhere(offering, func(Desk) bool { return true }, func(*order.Shift) bool { return true })
 }
 
-// shiftsWhere returns the shifts that pass both tests. deskMatches runs first, which saves the cost
-// of building a shift.
-func (s *State) shiftsWhere(deskMatches func(*Desk) bool, shiftMatches func(*order.Shift) bool) (shifts []order.Shift) {
+// deskIDs returns all desks, in plan order.
+func (s *State) deskIDs() []plan.DeskID {
+	ids := make([]plan.DeskID, len(s.Desks))
 	for i := range s.Desks {
-		if d := &s.Desks[i]; deskMatches(d) {
-			if shift := s.Shift(d.ID); shiftMatches(&shift) {
-				shifts = append(shifts, shift)
-			}
+		ids[i] = s.Desks[i].ID
+	}
+	return ids
+}
+
+// shiftsWhere returns the shifts of the given desks that pass both tests. deskMatches runs first,
+// which saves the cost of building a shift.
+func (l *Lines) shiftsWhere(desks []plan.DeskID, deskMatches func(Desk) bool, shiftMatches func(*order.Shift) bool) (shifts []order.Shift) {
+	for _, id := range desks {
+		if d := l.state.desk(id); d == nil || !deskMatches(*d) {
+			continue
+		}
+
+		shift, known := l.shifts[id]
+		if !known {
+			shift = l.state.Shift(id)
+			l.shifts[id] = shift
+		}
+		if shiftMatches(&shift) {
+			shifts = append(shifts, shift)
 		}
 	}
 	return shifts
@@ -222,6 +322,10 @@ func mergeShifts(shifts []order.Shift, services int) order.Shift {
 // forMergedShift returns the candidate with any reservation for one of the shifts transferred to
 // their merged shift.
 func forMergedShift(shifts []order.Shift, c order.Candidate) order.Candidate {
+	if c.BackFor == "" && c.Desk == "" && c.Person == "" {
+		return c
+	}
+
 	for i := range shifts {
 		shift := &shifts[i]
 		if c.BackFor != "" && c.BackFor == shift.Person {
@@ -235,10 +339,9 @@ func forMergedShift(shifts []order.Shift, c order.Candidate) order.Candidate {
 	return c
 }
 
-// visitMillis returns the value of [order.Shift.Takes] for the candidates: for each of their
-// services, the planned length of a visit divided by the number of open desks.
-func (s *State) visitMillis(all []order.Candidate) []int64 {
-	takes := make([]int64, len(s.Plan.Services))
+// fillVisitMillis completes a value of [order.Shift.Takes] for the candidates. Each of their
+// services gets the planned length of a visit divided by the number of open desks.
+func (s *State) fillVisitMillis(takes []int64, all []order.Candidate) {
 	for i := range all {
 		if n := all[i].Service; n >= 0 && takes[n] == 0 {
 			service := &s.Plan.Services[n]
@@ -246,5 +349,4 @@ func (s *State) visitMillis(all []order.Candidate) []int64 {
 			takes[n] = minutes(service.Minutes).Milliseconds() / int64(max(1, desks))
 		}
 	}
-	return takes
 }

@@ -52,9 +52,9 @@ func roundUpToFive(n int) int { return (n + 4) / 5 * 5 }
 // countDesks counts the open desks that offer a service, and how many of them have no current
 // ticket.
 func (s *State) countDesks(id plan.ServiceID) (desks, free int) {
-	for i := range s.Desks {
-		d := &s.Desks[i]
-		if !d.Open() || !s.Offers(d.ID, id) {
+	for _, desk := range s.DesksOffering(id) {
+		d := s.desk(desk)
+		if d == nil || !d.Open() {
 			continue
 		}
 		desks++

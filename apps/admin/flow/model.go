@@ -45,7 +45,7 @@ type Config struct {
 	SetupDrafts      setup.Drafts    // unapplied set-up changes from the last run
 	ContentDrafts    content.Drafts  // unsaved content from the last run
 	Templates        content.Templates
-	ReadForecast     forecastcache.Read // nil: forecast.Read
+	ReadForecast     forecastcache.Read // nil: forecast.ReadWaits
 	Build            version.Build      // of this program
 	HasHandbook      bool               // a handbook is installed
 	Purpose          machines.Role      // what this computer was added as; empty counts as Management

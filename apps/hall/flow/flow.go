@@ -8,6 +8,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/text/hourstext"
 	"okienko/internal/ui/forecastcache"
+	"okienko/office/forecast"
 	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
@@ -31,7 +32,7 @@ type Config struct {
 
 	Seed string // random and secret; without one the display shows no code for phones
 
-	Read forecastcache.Read // nil: forecast.Read
+	Read forecastcache.Read // nil: forecast.ReadWaits
 }
 
 // Model is the state of the queue's board. It is a value: [Update] returns a new model and does not
@@ -99,6 +100,9 @@ type Model struct {
 func New(c Config) Model {
 	if c.Zone == nil {
 		c.Zone = time.UTC
+	}
+	if c.Read == nil {
+		c.Read = forecast.ReadWaits
 	}
 
 	chosen := slices.Contains(languages, c.Lang)

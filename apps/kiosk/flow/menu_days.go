@@ -50,6 +50,9 @@ func withDutyFirst(menu []menuEntry) []menuEntry {
 	var open []menuEntry
 	// One walk takes the open services out of the menu and collects them in open, each once.
 	closed := menuWithout(menu, func(e menuEntry) bool {
+		if len(open) > maxDutyTiles { // too many are open, so the menu stays as it is
+			return true
+		}
 		if _, listed := findService(open, e.service); e.day.Hours.Valid() && !listed {
 			open = append(open, e)
 		}

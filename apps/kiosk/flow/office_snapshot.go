@@ -9,7 +9,6 @@ import (
 	"okienko/internal/brand"
 	"okienko/internal/brand/pictogram"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/forecastcache"
 	"okienko/office/calendar"
 	"okienko/office/forecast"
 	"okienko/office/plan"
@@ -117,12 +116,10 @@ func (env environment) entryIn(q *queue.State, service plan.Service) menuEntry {
 	return builder.service(service)
 }
 
-// answerTo returns the answer for a waiting ticket. It makes a new forecast: the last one may be older than the ticket, and is
-// not renewed on pages that show no waits.
+// answerTo returns the answer for a waiting ticket. It needs the latest forecast: the cached one may be older than the
+// ticket, and is not renewed on pages that show no waits.
 func (env environment) answerTo(q *queue.State, id queue.TicketID) public.Answer {
-	const isVisible = true
-	fresh := forecastcache.New(env.cfg.Read).Update(q, env.now, isVisible)
-	return public.Ask(q, fresh.Forecast(), max(env.now, q.Now)).Ticket(id)
+	return public.Ask(q, env.forecasts.Latest(), max(env.now, q.Now)).Ticket(id)
 }
 
 func (b *menuBuilder) menu(menu []plan.MenuItem) []menuEntry {

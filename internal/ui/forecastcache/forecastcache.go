@@ -4,6 +4,7 @@
 package forecastcache
 
 import (
+	"sync"
 	"time"
 
 	"okienko/office/forecast"
@@ -66,8 +67,8 @@ func (c Cache) Update(s *queue.State, now queue.Moment, isVisible bool) Cache {
 		return c
 	}
 
-	c.pending = c.read(s, s.Now)
-	c.pendingAsOf = s.Now // in the office's time, so that all screens agree
+	c.pending = sync.OnceValue(c.read(s, s.Now)) // Latest and Refresh may both need it
+	c.pendingAsOf = s.Now                        // in the office's time, so that all screens agree
 	c, _ = c.Refresh(now, isVisible)
 	return c
 }
@@ -84,6 +85,14 @@ func (c Cache) Refresh(now queue.Moment, isVisible bool) (Cache, bool) {
 	c.computedAt = now
 	c.pending = nil
 	return c, true
+}
+
+// Latest returns the forecast for the state of the last Update, and computes it now if necessary.
+func (c Cache) Latest() *forecast.Forecast {
+	if c.pending != nil {
+		return new(c.pending())
+	}
+	return &c.current
 }
 
 // IsDue reports whether a change is waiting for Refresh.

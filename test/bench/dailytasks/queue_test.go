@@ -55,6 +55,22 @@ func BenchmarkWebsiteView(b *testing.B) {
 	})
 }
 
+// BenchmarkWebsiteLock measures the part of that view and of the forecast for which a member locks
+// its state. The log waits meanwhile.
+func BenchmarkWebsiteLock(b *testing.B) {
+	eachOffice(b, func(b *testing.B, o *testOffice) {
+		var reading public.Reading
+		var later forecast.Later
+		measure(b, func() {
+			reading = new(public.Ended).Read(o.State, o.Now)
+			later = forecast.Read(&o.State.Queue, o.Now)
+		})
+		if got, want := len(reading.With(new(later())).Tickets), len(o.State.Queue.Tickets); got != want {
+			b.Errorf("the view has %d tickets, want %d", got, want)
+		}
+	})
+}
+
 func lastTicket(o *testOffice) queue.Ticket {
 	return o.State.Queue.Tickets[len(o.State.Queue.Tickets)-1]
 }

@@ -39,13 +39,14 @@ func BenchmarkCalling(b *testing.B) {
 	})
 	b.Run("ahead of all", func(b *testing.B) {
 		for b.Loop() {
-			s.AheadOfAll(s.Now)
+			s.Lines(s.Now).AheadOfAll()
 		}
 	})
 	b.Run("every offer", func(b *testing.B) {
 		for b.Loop() {
+			lines := s.Lines(s.Now)
 			for _, v := range s.Plan.Services {
-				s.OfferAtDesk(v.ID, s.Now)
+				lines.AheadOfNew(v.ID, queue.Ordinary)
 			}
 		}
 	})

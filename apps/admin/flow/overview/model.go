@@ -21,7 +21,7 @@ import (
 type Config struct {
 	Zone         *time.Location     // of the office; nil is UTC
 	Self         string             // the machine that this window runs on
-	ReadForecast forecastcache.Read // nil: forecast.Read
+	ReadForecast forecastcache.Read // nil: forecast.ReadWaits
 }
 
 // Intent is a side effect that Update or a Request method asks for: feed.Send, [Count],
@@ -86,6 +86,9 @@ type Model struct {
 // New returns the initial model.
 func New(cfg Config) Model {
 	cfg.Zone = cmp.Or(cfg.Zone, time.UTC)
+	if cfg.ReadForecast == nil {
+		cfg.ReadForecast = forecast.ReadWaits
+	}
 	return Model{cfg: cfg, nav: nav.New[pageID, job]("now", atOverview), forecasts: forecastcache.New(cfg.ReadForecast)}
 }
 

@@ -100,13 +100,10 @@ func IsLookingForHolder(w part.Env) bool {
 func MayBelongToBooking(w part.Env, t queue.Ticket) bool {
 	id := BookingToJoin(w)
 	b, _ := w.Bookings().Booking(id)
-	if t.Booked != 0 || b.Phase != booking.Booked || w.Visibility(b) < booking.InOutline {
+	if t.Booked != 0 || !w.Bookings().IsJoinable(w.Office, t, b) || w.Visibility(b) < booking.InOutline {
 		return false
 	}
-	if checkEdits(w, t, edits{Appointment: new(string(id))}) != nil {
-		return false
-	}
-	return slices.ContainsFunc(w.Bookings().Joinable(w.Office, t), func(b booking.Booking) bool { return b.ID == id })
+	return checkEdits(w, t, edits{Appointment: new(string(id))}) == nil
 }
 
 // canFindHolderTicket reports whether the diary shows an appointment that some unfinished ticket

@@ -16,57 +16,19 @@ import (
 // such as its call. The plan is immutable and is shared. The sender of s may go on modifying
 // everything else.
 func Excerpt(s *queue.State, here Seat) *queue.State {
-	excerpt := &queue.State{
-		Now:        s.Now,
-		Plan:       s.Plan,
-		Day:        s.Day,
-		Level:      s.Level,
-		LastCall:   s.LastCall,
-		InARow:     slices.Clone(s.InARow),
-		Printers:   slices.Clone(s.Printers),
-		Mute:       slices.Clone(s.Mute),
-		Desks:      slices.Clone(s.Desks),
-		Calls:      slices.Clone(s.Calls),
-		Stops:      slices.Clone(s.Stops),
-		Overflows:  slices.Clone(s.Overflows),
-		Expected:   slices.Clone(s.Expected),
-		Messages:   slices.Clone(s.Messages),
-		HelpCalls:  slices.Clone(s.HelpCalls),
-		Requests:   slices.Clone(s.Requests),
-		Attended:   slices.Clone(s.Attended),
-		Evacuation: s.Evacuation,
-	}
+	excerpt := s.Excerpt(relevantTickets(s, here))
+	for i := range excerpt.Tickets {
+		t := &excerpt.Tickets[i]
+		moves := lastMove(t)
 
-	// Past visits show how long a visit may run before it counts as forgotten.
-	for _, l := range s.Learned.Services {
-		excerpt.Learned.Services = append(excerpt.Learned.Services, queue.LearnedService{Service: l.Service, Visits: slices.Clone(l.Visits)})
-	}
-
-	// A desk's last move, which Undo would take back, is behind a pointer that the shallow copy
-	// above shares.
-	for i, d := range excerpt.Desks {
-		if d.Last != nil {
-			last := *d.Last
-			excerpt.Desks[i].Last = &last
+		// A call during a stop shows that the service is not held up; see queue.State.IsHeldUp.
+		if len(s.Stops) > 0 {
+			if stop, delays := s.DelayingStop(t.Service, s.Now); delays && t.CalledAt > stop.Since {
+				moves = append(lastCall(t), moves...)
+			}
 		}
+		t.Moves = moves
 	}
-
-	// Collect the indexes of the needed tickets, in the state's order and each only once.
-	despiteStops := calledDespiteStops(s)
-	relevant := append(relevantTickets(s, here), despiteStops...)
-	slices.Sort(relevant)
-	relevant = slices.Compact(relevant)
-
-	excerpt.Tickets = make([]queue.Ticket, len(relevant))
-	for n, i := range relevant {
-		excerpt.Tickets[n] = s.Tickets[i]
-		excerpt.Tickets[n].Moves = lastMove(&s.Tickets[i])
-		if slices.Contains(despiteStops, i) {
-			excerpt.Tickets[n].Moves = append(lastCall(&s.Tickets[i]), excerpt.Tickets[n].Moves...)
-		}
-	}
-
-	excerpt.Index()
 	return excerpt
 }
 
@@ -104,29 +66,6 @@ func relevantTickets(s *queue.State, here Seat) (relevant []int) {
 		}
 	}
 	return relevant
-}
-
-// calledDespiteStops returns the indexes of the tickets that were called during a stop of their
-// service, if that service is no longer held up. A stop, such as for an outage, holds a service up
-// until a call shows that its work goes on. Without these tickets, State.IsHeldUp would find no
-// such call in the excerpt.
-func calledDespiteStops(s *queue.State) (called []int) {
-	if len(s.Stops) == 0 {
-		return nil
-	}
-
-	for _, service := range s.Plan.Services {
-		stop, delays := s.DelayingStop(service.ID, s.Now)
-		if !delays || s.IsHeldUp(service.ID, s.Now) {
-			continue
-		}
-		for i := range s.Tickets {
-			if t := &s.Tickets[i]; t.Service == service.ID && t.CalledAt > stop.Since {
-				called = append(called, i)
-			}
-		}
-	}
-	return called
 }
 
 // lastCall returns a copy of a ticket's latest call, with the rule that chose the ticket.

@@ -30,18 +30,19 @@ func (m *Model) serviceChoices(w part.Env) []viewmodel.Choice {
 		choice := viewmodel.Choice{ID: string(s.ID), Letter: s.Series, Text: w.ServiceName(s.ID), Detail: w.OtherDepartment(s)}
 		choice.Sentence = w.SentenceNow(s.ID)
 
-		offer := w.Office.OfferAtDesk(s.ID, w.Now)
-		state := queueText(w, answers.Service(s.ID, queue.Ordinary), offer.Waiting)
+		ahead := answers.AheadOfNew(s.ID)
+		state := queueText(w, answers.Service(s.ID, queue.Ordinary), ahead)
 		remarks := w.ServiceRemarks(s.ID)
+		deskRefusal := w.Office.RefusesAtDesk(s.ID)
 		kioskRefusal := w.Office.Refuses(s.ID, w.Now)
 
 		switch reopening := w.ReopeningText(s.ID); {
-		case offer.Refusal != nil:
+		case deskRefusal != nil:
 			choice.Off = true
-			choice.Detail = refusal.Text(offer.Refusal)
+			choice.Detail = refusal.Text(deskRefusal)
 		case today.Rests(s.ID):
 			choice.Detail = phrase.T("offered.resting")
-			choice.End = phrase.Plural("desk.in_queue", offer.Waiting)
+			choice.End = phrase.Plural("desk.in_queue", ahead)
 		case !reopening.Empty():
 			choice.Detail = w.JoinSentences(reopening, remarks)
 			choice.End = phrase.T("answer.nobody_serves")
@@ -67,7 +68,7 @@ func (m *Model) issue(w part.Env) []part.Intent {
 		return nil
 	}
 	s := all[w.Dialog.Cursor]
-	if offer := w.Office.OfferAtDesk(s.ID, w.Now); offer.Refusal != nil {
+	if w.Office.RefusesAtDesk(s.ID) != nil {
 		return nil // its row shows why
 	}
 	// If the typed time identifies an appointment, check that in. With a plain ticket its holder would be listed as absent.
