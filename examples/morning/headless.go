@@ -40,7 +40,7 @@ func runHeadless(ctx context.Context, folder, lang string) error {
 	if err := (&morning{example: e}).play(ctx); err != nil {
 		return e.withLogs(err)
 	}
-	if err := writePoster(folder); err != nil {
+	if err := writePoster(folder, lang); err != nil {
 		return err
 	}
 
@@ -87,6 +87,7 @@ func (m *morning) play(ctx context.Context) error {
 		{
 			{
 				{"The resident follows the ticket on the web", m.saveTicketPage},
+				{"More residents queue behind", m.lengthenQueue},
 				{"You call", m.callNext},
 				{"You serve and finish", m.finishVisit},
 				{"A week of content is published", m.publishWeek},
@@ -258,6 +259,28 @@ func readTicketAddress(paper string) (queue.Address, error) {
 	url, err := lab.ReadQR(picture)
 	address, _ := queue.AddressIn(url)
 	return address, err
+}
+
+// lengthenQueue gives a few more residents a ticket for the same service as the kiosk's ticket.
+func (m *morning) lengthenQueue(ctx context.Context) error {
+	for i, lang := range []string{"pl", "pl", "uk", "pl"} {
+		answer, err := m.Observer.Client().Do(ctx, queue.IssueTicket{
+			Ticket:  queue.TicketID(fmt.Sprint("behind-", i)),
+			Service: m.ticket.Service,
+			Class:   queue.Ordinary,
+			Source:  queue.FromKiosk,
+			Lang:    lang,
+			Place:   string(m.town.Plan.Kiosks[0].ID),
+			NoPaper: true,
+		})
+		if err != nil {
+			return err
+		}
+		if answer.Refusal != nil {
+			return answer.Refusal
+		}
+	}
+	return nil
 }
 
 // callNext calls the kiosk's ticket. It takes the hall's picture during the call, and the desk's
