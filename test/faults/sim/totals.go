@@ -83,9 +83,11 @@ func (t Totals) Missing() []Action {
 }
 
 // FaultCount returns the number of faults injected.
-func (t Totals) FaultCount() int {
+func (t Totals) FaultCount() int { return total(t.Faults) }
+
+func total[K comparable](counts map[K]int) int {
 	n := 0
-	for _, count := range t.Faults {
+	for _, count := range counts {
 		n += count
 	}
 	return n
@@ -107,21 +109,8 @@ func (t Totals) Table() string {
 	row("runs", len(t.Seeds))
 	row("virtual hours", fmt.Sprintf("%.1f", t.Virtual.Hours()))
 	row("commands answered", t.Operations)
-	row("commands without an answer", t.Unanswered)
-	row("commands logged more than once", t.Repeats)
-	row("tickets given", t.Tickets)
-	row("windows' states checked against the log", t.WindowStates)
-	row("members' states compared byte for byte", t.FullComparisons)
-	row("changes of the leader", t.Elections)
-
-	for _, f := range slices.Sorted(maps.Keys(t.Faults)) {
-		row(string(f), t.Faults[f])
-	}
-	for _, a := range Actions() {
-		row("people: "+string(a), t.Actions[a])
-	}
-
-	row("checks of service after people acted", t.Served)
+	row("faults injected", t.FaultCount())
+	row("changes and repairs by people", total(t.Actions))
 	row("runs that violated an invariant", t.FailedRuns)
 	return b.String()
 }

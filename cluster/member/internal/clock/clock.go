@@ -3,8 +3,8 @@
 //
 // Each member has a [Clock], which adds a correction to its local clock. The leader reads all
 // members' clocks and calls [Clock.Compare], where [Decide] chooses the clock to believe. Followers
-// take the result from the leader's heartbeats with [Clock.Adopt]. The section "Time" of
-// DESIGN.md gives the reasons for the rules.
+// take the result from the leader's heartbeats with [Clock.Adopt]. DESIGN.md gives the
+// reasons for the rules.
 package clock
 
 import (
