@@ -56,6 +56,7 @@ func TestAnEmptySearchSaysWhatToAskFor(t *testing.T) {
 	for typed, want := range map[string]string{
 		"": "agenda.none", "24.": "agenda.none", "jutro 14": "agenda.none", "podatek": "agenda.none_that_day",
 		"Kowalska": "agenda.no_names", "jutro Kowalska": "agenda.no_names",
+		"31.02": "dates.fault_impossible", "31.02 10": "dates.fault_impossible",
 	} {
 		typeText(d, typed)
 		if got := frontScreen(d).NoChoice.Key; got != want {

@@ -218,7 +218,7 @@ func (m *Model) listDay(s session.Session, c *content, seats []booking.Seat, blo
 	c.seats = slices.DeleteFunc(seats, func(seat booking.Seat) bool {
 		hasService := func(v plan.Service) bool { return slices.Contains(seat.Services(), v.ID) }
 		fits := !q.hasWords() || slices.ContainsFunc(services, hasService)
-		return !fits || s.Bookings.Zone.TimeOfDay(seat.At) < q.from
+		return !fits || q.dateError != "" || s.Bookings.Zone.TimeOfDay(seat.At) < q.from
 	})
 	// In Management, or if a time was typed, the selection goes by time alone.
 	if s.AtDesk() && q.from == 0 {

@@ -201,6 +201,8 @@ func (m Model) SelectedTicket() (queue.TicketID, bool) {
 func (m *Model) whyNoneOnDay(s session.Session, q query) phrase.Text {
 	isListed := func(v plan.Service) bool { return m.scope.has(s, booking.Booking{Service: v.ID}) }
 	switch services := s.MatchingServices(q.words); {
+	case q.dateError != "":
+		return phrase.T(q.dateError)
 	case q.day.Before(s.Today().AddDays(1 - keptDays)): // keptDays ago or earlier, so its appointments may have been erased
 		return phrase.T("appointments.none_kept")
 	case !q.hasWords():

@@ -25,12 +25,14 @@ type query struct {
 	day    calendar.Date
 	words  string             // of a service, or a surname
 	from   calendar.TimeOfDay // zero unless a time was typed
+
+	dateError string // the key of a message, if the text has a date that does not exist
 }
 
 func (q query) hasWords() bool { return strings.ContainsFunc(q.words, textmatch.IsWordRune) }
 
 // narrowsDay reports whether the query hides some of its day's appointments.
-func (q query) narrowsDay() bool { return q.hasWords() || q.from != 0 }
+func (q query) narrowsDay() bool { return q.hasWords() || q.from != 0 || q.dateError != "" }
 
 // parseQuery parses the search field. The result has the given day, unless the text names another.
 func parseQuery(s session.Session, typed string, day calendar.Date) query {
@@ -38,6 +40,7 @@ func parseQuery(s session.Session, typed string, day calendar.Date) query {
 	q := query{day: day}
 	if parsed.Text != "" && !parsed.IsIdentifier() {
 		q = parseWords(s, typed, day)
+		q.dateError = calendartext.ErrorKey(typed, "")
 	}
 	q.parsed = parsed
 	return q
