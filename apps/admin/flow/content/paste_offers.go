@@ -7,8 +7,9 @@ import (
 )
 
 // After a text has been pasted, the form offers changes that only the user can decide on: whether its
-// first line is the title, whether it is an outage or a warning, and whether a greeting should go.
-// This file finds the offers that apply to the edited item. paste_offers_page.go shows them as buttons.
+// first line is the title, whether it is an outage or a warning, whether its date should stand out, and
+// whether a greeting should go. This file finds the offers that apply to the edited item.
+// paste_offers_page.go shows them as buttons.
 
 // pasteOffer is a change to a pasted text that the user may take. The zero value is no offer.
 type pasteOffer struct {
@@ -57,6 +58,19 @@ func (it editedItem) kindOffer(suggestion pastetext.Suggestion) pasteOffer {
 		}
 	}
 	return offer
+}
+
+// dateOffer offers to make the text's only period the item's date, which the slide then shows in large
+// type. If the text suggests another kind, kindOffer includes the date instead.
+func (it editedItem) dateOffer(suggestion pastetext.Suggestion) pasteOffer {
+	period, isSure := it.surePeriod()
+	hasDateField := hasCommonForm(it.buffer.Edition.Content.Kind) || it.buffer.openWarning() != nil
+	if !isSure || !hasDateField || it.suits(suggestion) {
+		return pasteOffer{}
+	}
+
+	label := phrase.T("pasted.date", "When", it.office.typedPeriod(it.eventOf(period)))
+	return pasteOffer{id: "pasted_date", label: label, apply: func() { it.setDate(period) }}
 }
 
 // surePeriod returns the only period that the text names. It returns false if there is none, if the

@@ -29,7 +29,8 @@ func (pb *editorPages) proposalNote() {
 	}
 
 	// The way back comes first, so that it never moves to where an offer was.
-	offers := pb.fields.offerButtons(ed.kindOffer(paste.proposal.Suggestion), ed.boilerplateOffer(), pb.importer.otherReading(paste))
+	suggestion := paste.proposal.Suggestion
+	offers := pb.fields.offerButtons(ed.kindOffer(suggestion), ed.dateOffer(suggestion), ed.boilerplateOffer(), pb.importer.otherReading(paste))
 	pb.Actions("pasted_offers", slices.Concat(pb.wayBack(paste), offers)...)
 }
 

@@ -59,3 +59,28 @@ func TestRoadworksAreNotOfferedAsABreakdown(t *testing.T) {
 	offer, _ := w.Model.Page().Item("pasted_look")
 	equal(t, "the offer", offer.Label.Key, "pasted.look.road")
 }
+
+func TestAPastedDateIsOfferedForTheSlide(t *testing.T) {
+	w := pastingHeaded(t, signage.Notice, "text", "Zebranie\nZapraszamy 5 grudnia o godz. 17:00 do świetlicy.")
+	w.StopsAtPreview = true
+	w.Press("pasted_date")
+	equal(t, "the preview's date", enlargedPage(w).Content.At, at(12, 5, 17))
+
+	w.Press("publish")
+	equal(t, "the published date", w.Item("Zebranie").Live.Content.At, at(12, 5, 17))
+}
+
+func TestOnlyASureDateOfANoticeIsOfferedForTheSlide(t *testing.T) {
+	for _, text := range []string{
+		"Podania przyjmujemy do 15 grudnia.",
+		"Zebrania odbędą się 5 grudnia o godz. 17:00 w Łazach oraz 12 grudnia o godz. 18:00 w Mrokowie.",
+		"Otwarcie 4 grudnia o godz. 18.00. Obrazy zostaną do końca grudnia.",
+		"Uchwałę podjęto 3 listopada 2026 r.",
+		"5 grudnia w godz. 8-14 nastąpi przerwa w dostawie wody.", // the offer of an outage has the date
+	} {
+		w := pastingHeaded(t, signage.Notice, "text", "Komunikat\n"+text)
+		if w.HasControl("pasted_date") {
+			t.Errorf("%q: its date is offered", text)
+		}
+	}
+}
