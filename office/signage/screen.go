@@ -118,8 +118,13 @@ func (a Audience) Includes(s Screen) bool {
 func (s *State) Screen(id ScreenID) (Screen, bool) { return find(s.Screens, id) }
 
 // Reached returns the screens in an audience.
-func (s *State) Reached(a Audience) []Screen {
-	return without(s.Screens, func(v Screen) bool { return !a.Includes(v) })
+func (s *State) Reached(a Audience) (reached []Screen) {
+	for _, screen := range s.Screens {
+		if a.Includes(screen) {
+			reached = append(reached, screen)
+		}
+	}
+	return reached
 }
 
 // UnitsOf returns the units whose screens an audience reaches, or plan.AllUnits. A screen that has

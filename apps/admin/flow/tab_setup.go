@@ -21,15 +21,22 @@ func setupTab() tab {
 		entries: []section.NavItem{section.Services, section.Departments, section.Settings},
 		update:  Model.updateSetup,
 		page:    Model.setupPage,
-		hits: func(m Model) []section.Hit {
-			return slices.DeleteFunc(m.setup.Hits(), func(h section.Hit) bool { return !m.offersSetup(h.NavItem) })
-		},
+		hits:    Model.setupHits,
 		warnings: warningSource{
 			entry:    section.Settings,
 			priority: 10,
 			list:     func(m Model, w section.Env) []section.Warning { return m.setup.Warnings(w) },
 		},
 	}
+}
+
+// setupHits returns the set-up's hits for the search, under the entries that the user may open.
+func (m Model) setupHits() []section.Hit {
+	isOffered := make(map[section.NavItem]bool)
+	for _, e := range sidebar {
+		isOffered[e.id] = m.offersSetup(e.id)
+	}
+	return slices.DeleteFunc(m.setup.Hits(), func(h section.Hit) bool { return !isOffered[h.NavItem] })
 }
 
 // offersSetup reports whether the user may open the set-up's pages under an entry. Somebody may

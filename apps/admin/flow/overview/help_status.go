@@ -26,6 +26,7 @@ func (m Model) helpInterventions() []intervention {
 	}
 
 	active := s.HelpingNow(m.now)
+	desksThatChose := m.desksThatChose()
 	var byStaff, automatic []intervention
 	for _, helper := range s.Plan.Departments {
 		for _, helped := range s.Plan.Departments {
@@ -35,7 +36,7 @@ func (m Model) helpInterventions() []intervention {
 
 			pair := helpPair{helper: helper.ID, helped: helped.ID}
 			_, isOrdered := s.OrderedHelp(helper.ID, helped.ID)
-			chosenAt := m.desksThatChose(pair)
+			chosenAt := desksThatChose[pair]
 			isAutomatic := slices.Contains(active, queue.Helping{Department: helper.ID, Helps: helped.ID, Opened: false})
 			if isOrdered || chosenAt != nil {
 				byStaff = append(byStaff, m.helpIntervention(pair, chosenAt))
@@ -47,12 +48,14 @@ func (m Model) helpInterventions() []intervention {
 	return append(byStaff, automatic...)
 }
 
-// desksThatChose returns the desks whose clerks have ticked the help themselves.
-func (m Model) desksThatChose(pair helpPair) (desks []plan.DeskID) {
+// desksThatChose returns, for each help that clerks have ticked themselves, the desks of those clerks.
+func (m Model) desksThatChose() map[helpPair][]plan.DeskID {
 	s := &m.office.Queue
+	desks := make(map[helpPair][]plan.DeskID)
 	for i := range s.Desks {
-		if d := &s.Desks[i]; s.Plan.Desks[i].Department == pair.helper && slices.Contains(d.Helps, pair.helped) {
-			desks = append(desks, d.ID)
+		for _, helped := range s.Desks[i].Helps {
+			pair := helpPair{helper: s.Plan.Desks[i].Department, helped: helped}
+			desks[pair] = append(desks[pair], s.Desks[i].ID)
 		}
 	}
 	return desks
