@@ -22,10 +22,9 @@ func (r *Searcher) Free(search Search, date calendar.Date) []queue.Moment {
 // plans, and among the bookings of the whole office. Each new time gets a proposer of its own, which
 // remembers nothing, takes the office for one team, and takes no two services to be alike.
 func (s *State) ProposeNewPlacesNaively(q *queue.State, previous *plan.Plan) {
-	office := &team{}
 	oneTeam := make(teams)
 	for _, b := range s.Bookings {
-		oneTeam[b.Service] = office
+		oneTeam.join("office", b.Service)
 	}
 
 	before := queue.State{Plan: *previous, Day: q.Day, Stops: q.Stops}

@@ -240,10 +240,15 @@ func (sched *schedule) indexFor(bookings []Booking) {
 // shiftsOf returns the shifts of the desks that match, and of their stand-ins. A desk that matches
 // must have one of the given services.
 func (sched *schedule) shiftsOf(services []plan.ServiceID, match func(*plan.Desk) bool) (list []shift) {
+	const usualDesks = 12 // few services have more
 	isAnyAway := false
-	for _, i := range sched.day.CandidateDesks(services) {
+	candidates := sched.day.CandidateDesks(services)
+	for _, i := range candidates {
 		if desk := &sched.plan.Desks[i]; match(desk) {
-			hours := sched.day.DeskHours(desk, match)
+			if list == nil {
+				list = make([]shift, 0, min(len(candidates), usualDesks))
+			}
+			hours := sched.day.Expected(desk.ID)
 			list = append(list, shift{desk: i, hours: hours, isOwn: true})
 			isAnyAway = isAnyAway || hours != calendar.AllDay()
 		}

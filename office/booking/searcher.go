@@ -1,6 +1,8 @@
 package booking
 
 import (
+	"slices"
+
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -30,6 +32,14 @@ type Searcher struct {
 type teamDay struct {
 	sched *schedule
 	free  map[Search][]queue.Moment
+	freed map[searchPair][]queue.Moment // cache of freedSince
+}
+
+// searchPair is a search for one person, with the service whose free times it shares under each of
+// two plans; see [Searcher.sharedSearch].
+type searchPair struct {
+	service, previousService plan.ServiceID
+	also                     Also
 }
 
 // NewSearcher returns a Searcher for the times that can be booked now.
@@ -59,7 +69,7 @@ func (r *Searcher) First(service plan.ServiceID, date calendar.Date) (first queu
 	search := Search{Service: service, ByStaff: r.channel}
 	sched := r.dayOf(service, date).sched
 	for _, offer := range r.s.offersFor(sched, search) {
-		for at := range r.s.freeIn(r.q, sched, offer, search, r.now) {
+		for at := range r.s.freeIn(r.q, sched, offer, search, r.now, nil) {
 			if !found || at < first {
 				first = at
 				found = true
@@ -76,7 +86,7 @@ func (r *Searcher) FreeHours(service plan.ServiceID, date calendar.Date) (slots 
 	search := Search{Service: service, ByStaff: r.channel}
 	sched := r.dayOf(service, date).sched
 	for _, offer := range r.s.offersFor(sched, search) {
-		for at := range r.s.freeIn(r.q, sched, offer, search, r.now) {
+		for at := range r.s.freeIn(r.q, sched, offer, search, r.now, nil) {
 			slots = append(slots, r.s.Zone.Hours(Booking{At: at, Minutes: offer.Minutes}))
 		}
 	}
@@ -96,6 +106,40 @@ func (r *Searcher) free(search Search, date calendar.Date) []queue.Moment {
 	return free
 }
 
+// freedSince returns, in order, the free times of a date that previous does not have. The search
+// must be for one person, and previous must have the same teams as r.
+func (r *Searcher) freedSince(previous *Searcher, search Search, date calendar.Date) []queue.Moment {
+	shared := r.sharedSearch(search, date)
+	key := searchPair{shared.Service, previous.sharedSearch(search, date).Service, search.Also}
+	day := r.dayOf(shared.Service, date)
+	freed, isKnown := day.freed[key]
+	if isKnown {
+		return freed
+	}
+
+	// The old times are searched only once a slot turns out to be free, since a full day does not
+	// need them. From then on, the slots that were free before need no check.
+	var old []queue.Moment
+	hasOld := false
+	wasFree := func(at queue.Moment) bool { return slices.Contains(old, at) }
+	for _, offer := range r.s.offersFor(day.sched, shared) {
+		for at := range r.s.freeIn(r.q, day.sched, offer, shared, r.now, wasFree) {
+			if !hasOld {
+				old = previous.free(search, date)
+				hasOld = true
+			}
+			if !wasFree(at) {
+				freed = append(freed, at)
+			}
+		}
+	}
+
+	slices.Sort(freed)
+	freed = slices.Compact(freed)
+	day.freed[key] = freed
+	return freed
+}
+
 // dayOf returns a date of the team that has a service.
 func (r *Searcher) dayOf(service plan.ServiceID, date calendar.Date) *teamDay {
 	key := teamDate{r.teams.of(service), date}
@@ -104,9 +148,9 @@ func (r *Searcher) dayOf(service plan.ServiceID, date calendar.Date) *teamDay {
 	}
 
 	sched := r.s.emptySchedule(&r.q.Plan, r.dayOn(date))
-	sched.covers = func(id plan.ServiceID) bool { return r.teams[id] == key.team }
+	sched.covers = key.team.hasService
 
-	day := &teamDay{sched: sched, free: make(map[Search][]queue.Moment)}
+	day := &teamDay{sched: sched, free: make(map[Search][]queue.Moment), freed: make(map[searchPair][]queue.Moment)}
 	r.days[key] = day
 	return day
 }

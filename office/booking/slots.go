@@ -89,7 +89,7 @@ func (s *State) Free(q *queue.State, search Search, date calendar.Date, now queu
 // free returns the free times of a schedule's day, in order. It fills the schedule if that is empty.
 func (s *State) free(q *queue.State, sched *schedule, search Search, now queue.Moment) (free []queue.Moment) {
 	for _, offer := range s.offersFor(sched, search) {
-		free = slices.AppendSeq(free, s.freeIn(q, sched, offer, search, now))
+		free = slices.AppendSeq(free, s.freeIn(q, sched, offer, search, now, nil))
 	}
 
 	slices.Sort(free)
@@ -97,10 +97,16 @@ func (s *State) free(q *queue.State, sched *schedule, search Search, now queue.M
 }
 
 // freeIn is like free, for one offer. It checks a slot only when the caller asks for the next time.
-func (s *State) freeIn(q *queue.State, sched *schedule, offer plan.Offer, search Search, now queue.Moment) func(yield func(queue.Moment) bool) {
+// If skips is not nil, the times for which it returns true are left out without a check.
+func (s *State) freeIn(
+	q *queue.State, sched *schedule, offer plan.Offer, search Search, now queue.Moment, skips func(queue.Moment) bool,
+) func(yield func(queue.Moment) bool) {
 	return func(yield func(queue.Moment) bool) {
 		var places *pool
 		for b := range s.slots(q, sched, offer, search, now) {
+			if skips != nil && skips(b.At) {
+				continue
+			}
 			if places == nil { // only now, since a day without slots needs no visits
 				s.fillFor(sched, search)
 				places = sched.poolOf(q, offer, search.Service)

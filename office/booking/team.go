@@ -13,7 +13,21 @@ import (
 
 // team is a group of departments with their services and desks.
 type team struct {
-	members []any // each is a plan.DepartmentID, plan.ServiceID or plan.DeskID
+	members  []any                   // each is a plan.DepartmentID, plan.ServiceID or plan.DeskID
+	services map[plan.ServiceID]bool // cache of hasService
+}
+
+// hasService reports whether a service is a member. No teams may be joined after the first call.
+func (t *team) hasService(id plan.ServiceID) bool {
+	if t.services == nil {
+		t.services = make(map[plan.ServiceID]bool)
+		for _, member := range t.members {
+			if service, isService := member.(plan.ServiceID); isService {
+				t.services[service] = true
+			}
+		}
+	}
+	return t.services[id]
 }
 
 // teams has the team of each department, service and desk, by its ID.

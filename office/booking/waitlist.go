@@ -313,16 +313,8 @@ func (s *State) proposeNewPlaces(q *queue.State, previous *plan.Plan) {
 				continue
 			}
 
-			free := p.free(search, date)
-			if len(free) == 0 {
-				continue
-			}
-
-			old := p.previous.free(search, date)
-			for _, at := range free {
-				if !slices.Contains(old, at) {
-					p.propose(at)
-				}
+			for _, at := range p.freedSince(p.previous, search, date) {
+				p.propose(at)
 			}
 		}
 	}

@@ -34,7 +34,14 @@ func dateIn(t time.Time) Date {
 
 // String formats the date as "2026-11-23".
 func (d Date) String() string {
-	return fmt.Sprintf("%04d-%02d-%02d", d.Year, int(d.Month), d.Day)
+	// The rules format a date for each appointment and slot, and fmt is too slow for that.
+	y, m, n := uint(d.Year), uint(d.Month), uint(d.Day)
+	if y > 9999 || m > 99 || n > 99 { // no real date
+		return fmt.Sprintf("%04d-%02d-%02d", d.Year, int(d.Month), d.Day)
+	}
+
+	digit := func(n uint) byte { return '0' + byte(n%10) }
+	return string([]byte{digit(y / 1000), digit(y / 100), digit(y / 10), digit(y), '-', digit(m / 10), digit(m), '-', digit(n / 10), digit(n)})
 }
 
 // utc returns midnight UTC on d, for date arithmetic: UTC has no days of 23 or 25 hours.

@@ -78,15 +78,22 @@ func (d Day) Serves(desk *Desk, id ServiceID) bool {
 // the desk itself matches, and otherwise while it stands in for a desk that matches. The hours in
 // which the desk is away are taken out.
 func (d Day) DeskHours(desk *Desk, match func(*Desk) bool) calendar.Span {
-	hours := calendar.AllDay()
-	if !match(desk) {
-		hours = d.StandsIn(desk.ID, match)
+	if match(desk) {
+		return d.Expected(desk.ID)
 	}
+
+	hours := d.StandsIn(desk.ID, match)
 	if !hours.Valid() {
 		return hours
 	}
+	return d.withoutAway(desk.ID, hours)
+}
 
-	if away := d.Away(desk.ID); away.Valid() {
+// Expected returns the whole day, less the hours in which a desk is away.
+func (d Day) Expected(id DeskID) calendar.Span { return d.withoutAway(id, calendar.AllDay()) }
+
+func (d *Day) withoutAway(id DeskID, hours calendar.Span) calendar.Span {
+	if away := d.Away(id); away.Valid() {
 		return hours.Outside(away)
 	}
 	return hours
