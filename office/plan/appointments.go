@@ -178,6 +178,7 @@ func (p *Plan) WebAddress() string {
 }
 
 func (c *checker) checkAppointments() {
+	indexed := newIndex(c.plan)
 	for i, o := range c.plan.Appointments {
 		path := fmt.Sprintf("appointments[%d]", i)
 		c.checkID(path+".id", "offer", string(o.ID))
@@ -185,7 +186,7 @@ func (c *checker) checkAppointments() {
 			c.checkDefined(fmt.Sprintf("%s.desks[%d]", path, j), "desk", string(d), c.deskIDs)
 		}
 
-		c.checkOfferedServices(path, o)
+		c.checkOfferedServices(path, o, indexed)
 		c.checkOfferTimes(path, o.Times())
 		c.checkOfferNumbers(path, o)
 
@@ -204,7 +205,7 @@ func (c *checker) checkAppointments() {
 	}
 }
 
-func (c *checker) checkOfferedServices(path string, o Offer) {
+func (c *checker) checkOfferedServices(path string, o Offer, indexed *index) {
 	if len(o.Services) == 0 {
 		c.report(path+".services", NoneListed, "list at least one service that can be booked")
 	}
@@ -212,7 +213,7 @@ func (c *checker) checkOfferedServices(path string, o Offer) {
 	for j, s := range o.Services {
 		at := fmt.Sprintf("%s.services[%d]", path, j)
 		c.checkDefined(at, "service", string(s), c.serviceIDs)
-		served := slices.ContainsFunc(c.plan.Desks, func(d Desk) bool { return d.Offers(s) && o.Includes(&d) })
+		served := slices.ContainsFunc(indexed.of(s).desks, func(i int) bool { return o.Includes(&c.plan.Desks[i]) })
 		if c.serviceIDs.has[string(s)] && !served {
 			c.report(at, NotAtDesks, "no desk of this offer serves %q: add such a desk, or remove the service", s)
 		}

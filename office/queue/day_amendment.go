@@ -56,7 +56,7 @@ func (s *State) noteAmendment(before *plan.Plan) {
 		amendment.Closed = day.Closed
 	}
 
-	oldDay, newDay := before.On(day.date()), s.Planned()
+	oldDay, newDay := before.On(day.date()).Indexed(), s.Planned().Indexed()
 	// Saving or removing an entry keeps the plan's revision. A new revision counts only if the
 	// day's entries differ.
 	byEntry := before.Revision == s.Plan.Revision || !reflect.DeepEqual(oldDay.Entries(), newDay.Entries())

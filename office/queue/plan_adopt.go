@@ -97,10 +97,16 @@ func (c AdoptPlan) apply(s *State, at Moment) ([]Event, *Refusal) {
 // checkPlanInUse refuses a plan that removes a live ticket's service or a staffed desk. It also
 // refuses a plan that takes the last desk away from a live ticket's service.
 func (s *State) checkPlanInUse(next *plan.Plan) *Refusal {
+	isChecked := make(map[plan.ServiceID]bool)
 	for _, i := range s.live {
-		t := s.Tickets[i]
+		t := &s.Tickets[i]
+		if isChecked[t.Service] {
+			continue
+		}
+		isChecked[t.Service] = true
+
 		_, known := next.Service(t.Service)
-		losesLastDesk := known && s.AtLevel(feature.UnservedServices) && s.Plan.Served(t.Service) && !next.Served(t.Service)
+		losesLastDesk := known && s.AtLevel(feature.UnservedServices) && !next.Served(t.Service) && s.Plan.Served(t.Service)
 		if !known || losesLastDesk {
 			return refuse(PlanInUse, "what", string(t.Service), "by", t.Number())
 		}
