@@ -273,18 +273,20 @@ func BenchmarkImportServices(b *testing.B) {
 			list = fmt.Appendf(list, "Wniosek %d;Referat %d;10\n", n, n/10)
 		}
 
-		b.Run(fmt.Sprint(rows, "-rows"), func(b *testing.B) {
-			const path = "sprawy.csv"
-			waiting := openManagement(o).at(section.Services).after(page.FileChosen{ID: "import_list", Path: path})
+		const path = "sprawy.csv"
+		waiting := openManagement(o).at(section.Services).after(page.FileChosen{ID: "import_list", Path: path})
+		read := func() management {
+			sheets, _ := listimport.Read(list)
+			return waiting.after(setup.FileRead{Path: path, Sheets: sheets})
+		}
 
-			var preview, review management
-			measure(b, func() {
-				sheets, _ := listimport.Read(list)
-				preview = waiting.after(setup.FileRead{Path: path, Sheets: sheets})
-				review = preview.after(page.Pressed{ID: "next"})
-			})
+		b.Run(fmt.Sprint(rows, "-rows/preview"), func(b *testing.B) {
+			var preview management
+			measure(b, func() { preview = read() })
 			preview.wantRows(b, "lines", rows-1)
-			review.wantRows(b, "what", 1)
+		})
+		b.Run(fmt.Sprint(rows, "-rows/review"), func(b *testing.B) {
+			measureInput(b, read(), page.Pressed{ID: "next"}).wantRows(b, "what", 1)
 		})
 	}
 }

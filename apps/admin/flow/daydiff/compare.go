@@ -75,6 +75,9 @@ func Compare(present plan.Days, next *plan.Plan, today calendar.Date) Result {
 
 	hasSameSurroundings := plan.SameSurroundings(present.Plan, next)
 	for _, s := range next.Services {
+		if _, existed := present.Plan.Service(s.ID); !existed && !next.Served(s.ID) {
+			continue // it opens on no day under either plan
+		}
 		if !hasSameSurroundings || isEdited(s, present.Plan, next) {
 			c.compareService(s)
 		}

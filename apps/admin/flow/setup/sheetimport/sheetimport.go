@@ -5,6 +5,7 @@ package sheetimport
 
 import (
 	"cmp"
+	"reflect"
 	"slices"
 	"strconv"
 
@@ -17,13 +18,17 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office/plan"
+	"okienko/office/plan/edit"
 )
 
 // Preview is the state of the page.
 type Preview struct {
 	sheets []listimport.Sheet
-	rows   []listimport.RowResult // what importing the sheets would do
-	shown  int                    // the index of the sheet whose columns are shown
+	shown  int // the index of the sheet whose columns are shown
+
+	// These fields say what importing the sheets would do.
+	before, after plan.Plan
+	rows          []listimport.RowResult
 }
 
 // Origin is the table from which the import was begun.
@@ -45,18 +50,30 @@ func New(p *plan.Plan, sheets []listimport.Sheet, from Origin) Preview {
 		}
 	}
 
-	_, rows := listimport.Merge(*p, sheets) // a dry run: the resulting plan is dropped
-	return Preview{sheets: sheets, rows: rows}
+	v := Preview{sheets: sheets}
+	v.tryOn(p)
+	return v
+}
+
+// tryOn works out what importing the sheets into p would do.
+func (v *Preview) tryOn(p *plan.Plan) {
+	v.before = *p
+	v.after, v.rows = listimport.Merge(*p, v.sheets)
 }
 
 // MergeInto imports the sheets into p.
-func (v Preview) MergeInto(p *plan.Plan) { *p, _ = listimport.Merge(*p, v.sheets) }
+func (v Preview) MergeInto(p *plan.Plan) {
+	if !reflect.DeepEqual(*p, v.before) { // somebody has changed the office since the preview
+		v.tryOn(p)
+	}
+	*p = edit.Clone(v.after)
+}
 
 // correct replaces the shown sheet, and works out again what importing into p would do.
 func (v *Preview) correct(p *plan.Plan, sheet listimport.Sheet) {
 	v.sheets = slices.Clone(v.sheets)
 	v.sheets[v.shown] = sheet
-	_, v.rows = listimport.Merge(*p, v.sheets)
+	v.tryOn(p)
 }
 
 // Facts is what the page needs to know.
