@@ -265,7 +265,7 @@ func readTicketAddress(paper string) (queue.Address, error) {
 func (m *morning) lengthenQueue(ctx context.Context) error {
 	for i, lang := range []string{"pl", "pl", "uk", "pl"} {
 		answer, err := m.Observer.Client().Do(ctx, queue.IssueTicket{
-			Ticket:  queue.TicketID(fmt.Sprint("behind-", i)),
+			Ticket:  queue.TicketID(fmt.Sprintf("%032x", i+1)),
 			Service: m.ticket.Service,
 			Class:   queue.Ordinary,
 			Source:  queue.FromKiosk,
