@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"okienko/apps/admin/flow/pastetext"
 	"okienko/office/signage"
 )
 
@@ -54,20 +55,22 @@ type fillKind int
 
 const (
 	filledByTyping fillKind = iota // the clipboard holds something else
-	filledByTitle                  // one line was pasted into the title, where it fits and stays
+	filledByTitle                  // a headline was pasted into the title, where it fits and stays
 	filledByNotice                 // any other paste
 )
 
 // kindFor compares the field with the clipboard's text. That text may have replaced what the field
 // had, or stand before or after it. Spaces and line breaks are ignored, since a field changes them.
-func (f filledField) kindFor(copied string) fillKind {
+// An item with rows, such as a table, keeps even a sentence as its title.
+func (f filledField) kindFor(copied string, hasRows bool) fillKind {
 	isFieldsText := func(text string) bool { return slices.Equal(strings.Fields(f.text), strings.Fields(text)) }
 	if !isFieldsText(copied) && !isFieldsText(f.had+copied) && !isFieldsText(copied+f.had) {
 		return filledByTyping
 	}
 
 	isOneLine := !strings.ContainsAny(strings.TrimSpace(lineEnds.Replace(copied)), "\n\t")
-	if fieldName(f.id) == "title" && isOneLine && utf8.RuneCountInString(f.text) <= signage.MaxTitle {
+	isHeadline := isOneLine && (hasRows || !pastetext.IsProse(copied))
+	if fieldName(f.id) == "title" && isHeadline && utf8.RuneCountInString(f.text) <= signage.MaxTitle {
 		return filledByTitle
 	}
 	return filledByNotice
@@ -76,7 +79,7 @@ func (f filledField) kindFor(copied string) fillKind {
 // readFilled handles the clipboard's text that askForLines has asked for.
 func (im *importer) readFilled(f filledField, copied string) {
 	ed := im.editor
-	switch f.kindFor(copied) {
+	switch f.kindFor(copied, ed.listBox().id() != "") {
 	case filledByTitle:
 		ed.recordPastedTitle()
 	case filledByNotice:

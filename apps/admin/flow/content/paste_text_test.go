@@ -196,3 +196,28 @@ func TestWhatCannotBeReadStaysInTheFormWithItsCause(t *testing.T) {
 	text, _ := w.Model.Page().Block("text")
 	equal(t, "text and fault", []string{text.Value, text.Error.Key}, []string{strings.TrimSpace(long), "editor.fault.too_long"})
 }
+
+func TestSentencesPastedIntoTheTitleGoToTheText(t *testing.T) {
+	for _, text := range []string{
+		"Wnioski o zwrot podatku akcyzowego przyjmujemy do 20 października 2026 r. w pokoju 7. Prosimy dołączyć faktury.",
+		"Kasa jest dziś nieczynna.",
+		"Kasa jest nieczynna. Przepraszamy!",
+		"Wnioski o zwrot podatku akcyzowego przyjmujemy w pokoju 7 do 20 grudnia 2026 r.",
+	} {
+		w := pasting(t, signage.Notice, "title", text)
+		equal(t, "title and text", shownIn(w, "title", "text"), []string{"", text})
+		equal(t, text+": cursor and button", []any{w.Model.Page().Focus, w.HasControl("first_line")}, []any{"title", true})
+
+		w.Type("title", text)
+		equal(t, "pasted again, above the text", shownIn(w, "title", "text"), []string{text, text})
+	}
+}
+
+func TestAPastedHeadlineIsNoSentence(t *testing.T) {
+	for _, title := range []string{
+		"Zbiórka opon.", "Uwaga! Zmiana godzin pracy kasy", "Remont ul. Polnej w Łazach",
+		"Harmonogram odbioru odpadów na 2027 r.", "25. Finał Wielkiej Orkiestry", "Czy masz już nowy dowód?",
+	} {
+		equal(t, "title and text", shownIn(pasting(t, signage.Notice, "title", title), "title", "text"), []string{title, ""})
+	}
+}
