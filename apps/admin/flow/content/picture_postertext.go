@@ -19,9 +19,18 @@ const posterTextID = "poster_text"
 // never been published or submitted.
 func (it editedItem) mustAskForPosterText() bool {
 	c := &it.buffer.Edition.Content
-	isUprightPoster := c.Kind == signage.Picture && len(c.Media) > 0 && c.Media[0].Height > c.Media[0].Width
+	isUprightPoster := isPoster(c) && c.Media[0].Height > c.Media[0].Width
 	hasDeclined := slices.Contains(it.buffer.checks.dismissed, posterTextID)
 	return isUprightPoster && c.Text.Own(c.Main()) == "" && it.sentEdition() == nil && !hasDeclined
+}
+
+// isPoster reports whether content is a poster, with or without a title. A typed title makes it a
+// notice with one picture. If the user has cropped that picture, it is a photograph.
+func isPoster(c *signage.Content) bool {
+	if c.Kind == signage.Notice {
+		return len(c.Media) == 1 && !c.Cropped
+	}
+	return c.Kind == signage.Picture && len(c.Media) > 0
 }
 
 // askForPosterText opens the page. If it is open already, it says that the answer is missing.
