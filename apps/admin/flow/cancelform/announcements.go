@@ -18,6 +18,7 @@ import (
 	"strings"
 	"time"
 
+	"okienko/apps/admin/flow/itemname"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/periodtext"
 	"okienko/internal/text/phrase"
@@ -53,7 +54,7 @@ func ItemOf(key string) signage.ItemID {
 func shownContent(i signage.Item) *signage.Content { return &cmp.Or(i.Live, i.Draft).Content }
 
 func title(a signage.Announcement) string {
-	return cmp.Or(a.Row.Title, shownContent(a.Item).MainTitle())
+	return cmp.Or(a.Row.Title, itemname.Of(shownContent(a.Item)))
 }
 
 // startTime returns when an announced event begins, or zero if it has no date.

@@ -48,10 +48,10 @@ func TestOnlyAnUprightPosterWithoutWordsIsAsked(t *testing.T) {
 			drop(w, "Plakat.upright.jpg")
 			w.Type("text", "Wstęp wolny.")
 		},
-		"a notice's photograph": func(w *window) {
+		"a notice's wide photograph": func(w *window) {
 			w.Press("new")
 			w.Type("title", "Plakat")
-			drop(w, "Plakat.upright.jpg")
+			drop(w, "Plakat.jpg")
 		},
 	} {
 		w := as(t, contenttest.Editor)
@@ -73,5 +73,51 @@ func TestResidentsNeverGetAPostersFileName(t *testing.T) {
 		notices, _ := noticetext.Today(&w.State.Signage, &w.State.Queue, now)
 		sent := fmt.Sprint(notices)
 		equal(t, file+": the web and the kiosk get words and name", []bool{strings.Contains(sent, posterWords), strings.Contains(sent, "skan")}, []bool{true, false})
+	}
+}
+
+func TestAnUprightPosterWithATitleIsAskedToo(t *testing.T) {
+	for _, c := range []struct{ before, after string }{
+		{"", "Koncert"}, {"Koncert", ""},
+	} {
+		w := as(t, contenttest.Editor)
+		w.Press("new")
+		if c.before != "" {
+			w.Type("title", c.before)
+		}
+		drop(w, "skan.upright.jpg")
+		if c.after != "" {
+			w.Type("title", c.after)
+		}
+		w.Press("publish")
+		w.WantText("Co, kiedy i gdzie?")
+
+		w.Type("text", posterWords)
+		w.Press("publish")
+		equal(t, fmt.Sprint(c), w.Item("Koncert").Live.Content.Text.PL, posterWords)
+	}
+}
+
+func TestAPosterWithAScannersNameIsCalledByItsWords(t *testing.T) {
+	const firstWords = "Koncert kolęd, 5 grudnia o 17:00…"
+	for file, want := range map[string]string{
+		"SKM C224e26093009120": firstWords, "skan_0012": firstWords, "plakat A3 druk": firstWords,
+		"Bal": "Bal", "Kolędy 2026": "Kolędy 2026", "Plakat dla szkół": "Plakat dla szkół",
+	} {
+		w := as(t, contenttest.Editor)
+		drop(w, file+".upright.jpg")
+		w.Press("publish")
+		w.Type("text", posterWords)
+		w.Press("publish")
+		equal(t, "the list", namesIn(w, "items"), []string{want})
+		equal(t, "the stored text", w.Item(file).Live.Content.Text.PL, posterWords)
+
+		w.Press("call_off", "mark")
+		w.WantText("„" + want + "”")
+
+		w.Edit(want)
+		w.Type("title", "Kolędowanie")
+		w.Press("publish")
+		equal(t, "after she has named it", namesIn(w, "items"), []string{"Kolędowanie"})
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"okienko/apps/admin/flow/itemname"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/webcode"
@@ -139,7 +140,7 @@ func (pb *playlistPages) turnStrip(movable bool) {
 	rows := builder.Map(once, func(t signage.Turn) page.Row {
 		c := &t.Slides[0].Content
 		row := page.Row{
-			ID: string(t.Item), Glyph: kindGlyphs[c.Kind], Text: orUntitled(c.MainTitle()),
+			ID: string(t.Item), Glyph: kindGlyphs[c.Kind], Text: orUntitled(itemname.Of(c)),
 			End: phrase.Literal(phrase.Stopwatch(t.Length())), On: t.Item == pb.list.chosen,
 		}
 		if t.Item == webcode.ID {
@@ -167,7 +168,7 @@ func (pb *playlistPages) turnStrip(movable bool) {
 // player adds the picture of the current slide, its position in the playlist, and the buttons to play.
 func (pb *playlistPages) player() {
 	r := &pb.playlist.round
-	title := orUntitled(r.shown().Content.MainTitle())
+	title := orUntitled(itemname.Of(&r.shown().Content))
 	at := r.turns[:r.turn].Length() + signage.Turn{Slides: r.turns[r.turn].Slides[:r.slide]}.Length()
 	play := pb.button("play", func() { r.playingSince = pb.office.now })
 	if r.playingSince != 0 {

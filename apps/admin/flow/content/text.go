@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"okienko/apps/admin/flow/itemname"
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/periodtext"
@@ -58,7 +59,7 @@ func kindTitle(c *signage.Content) string { return localizeFor(c, kindName(c.Kin
 
 func variantName(v signage.Variant) phrase.Text { return phrase.T("editor.variant." + string(v)) }
 
-func titleOf(e *signage.Edition) phrase.Text { return orUntitled(e.Content.MainTitle()) }
+func titleOf(e *signage.Edition) phrase.Text { return orUntitled(itemname.Of(&e.Content)) }
 
 func orUntitled(title string) phrase.Text {
 	if title == "" {
