@@ -27,7 +27,12 @@ const maxNamedDates = 3
 // whoever approves the change sees it too.
 func (o Env) SuggestOldDateItems(b *builder.Builder, i signage.Item, open func(signage.Item)) {
 	m := o.lastMove(i)
-	others := slices.DeleteFunc(o.onSameDays(m.from), func(a signage.Announcement) bool { return !o.lagsBehind(a, m) })
+	var others []signage.Announcement
+	for _, c := range o.candidates(m.from) { // the same that a cancellation would offer
+		if c.relation != isOfOtherDay && o.lagsBehind(c.Announcement, m) {
+			others = append(others, c.Announcement)
+		}
+	}
 	if len(others) == 0 {
 		return
 	}

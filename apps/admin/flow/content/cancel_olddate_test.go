@@ -19,7 +19,7 @@ func TestAPostponedPlayLeadsToItsRow(t *testing.T) {
 	w.Restart()
 	w.SignIn(contenttest.Editor)
 	w.Pick("items", "Spektakl")
-	equal(t, "offered", untickedIn(w, "old_day"), []string{"Pinokio dla dzieci", "Kino"})
+	equal(t, "offered", untickedIn(w, "old_day"), []string{"Pinokio dla dzieci"})
 	w.Pick("old_day", "Pinokio")
 	w.Type("event_lines", "9.12 12:00 Pinokio dla dzieci\n5.12 18:00 Kino")
 	w.Press("publish")
@@ -38,8 +38,9 @@ func TestWhichChangesOfferTheOldDay(t *testing.T) {
 		name, item, field, text string
 		want                    []string
 	}{
-		{"another hour", "Spektakl", "at", "5.12 13:00", []string{"Pinokio dla dzieci", "Kino"}},
-		{"a moved row", "Zima", "event_lines", plays + "6.12 18:00 Kino", []string{"Spektakl"}},
+		{"another hour", "Spektakl", "at", "5.12 13:00", []string{"Pinokio dla dzieci"}},
+		{"a moved row", "Zima", "event_lines", "6" + plays[1:] + "5.12 18:00 Kino", []string{"Spektakl"}},
+		{"another event of that day", "Zima", "event_lines", plays + "6.12 18:00 Kino", nil},
 		{"a new title", "Spektakl", "title", "Teatr", nil},
 		{"a renamed row", "Zima", "event_lines", plays + "5.12 18:00 Film", nil},
 		{"an added row", "Zima", "event_lines", plays + "5.12 18:00 Kino\n6.12 18:00 Kino", nil},
@@ -60,8 +61,8 @@ func TestASubmittedDateOffersTheOldDayAndChangesNothing(t *testing.T) {
 	w.Edit("Spektakl")
 	w.Type("at", "9.12")
 	w.Press("submit")
-	w.Pick("old_day", "Kino")
-	w.Type("event_lines", "9.12 18:00 Kino")
+	w.Pick("old_day", "Pinokio")
+	w.Type("event_lines", "9.12 12:00 Pinokio dla dzieci")
 	w.Press("submit")
 	equal(t, "shown", foyerAnnounces(w), nothingCancelled)
 }
@@ -83,7 +84,8 @@ func TestRestoringTicksOnlyWhatWasCancelledTogether(t *testing.T) {
 func TestTheOldDayLeavesOutUnrelatedNotices(t *testing.T) {
 	for text, want := range map[string]bool{
 		"Znaleziono klucze.": false, "W każdą środę 16:30": false, "Zapisy do 15.12": false,
-		"Autografy po spotkaniu": true, "Zapraszamy 5 grudnia": true, "Zapraszamy 05.12": true, "Zapraszamy w sobotę": true,
+		"Każde spotkanie jest otwarte.": false, "Wnioski do 5 grudnia": false, "Zapraszamy w sobotę": false,
+		"Autografy po spotkaniu z autorem": true, "Spotkanie 5 grudnia": true, "Spotkanie 05.12": true,
 	} {
 		w := as(t, contenttest.Editor)
 		publish(w, "Inne", "text", text)
@@ -110,4 +112,16 @@ func TestTheOldDayLeavesOutAnUnrelatedPoster(t *testing.T) {
 		w.Press("publish")
 		equal(t, c.file, w.HasControl("old_day"), c.want)
 	}
+}
+
+func TestANewHourLeadsOnlyToTheSameEvent(t *testing.T) {
+	const invitation = "Zebranie wiejskie odbędzie się 5 grudnia w świetlicy przy ul. Szkolnej 3."
+	w := as(t, contenttest.Editor)
+	publish(w, "Stypendium szkolne", "text", "Wnioski przyjmujemy w pokoju 4.")
+	publish(w, "Wiejskie zebranie", "text", invitation)
+	publish(w, "Zebranie w Lipowie", "text", invitation, "at", "5.12 17:00")
+	w.Edit("Zebranie w Lipowie")
+	w.Type("at", "5.12 18:00")
+	w.Press("publish")
+	equal(t, "offered", untickedIn(w, "old_day"), []string{"Wiejskie zebranie"})
 }
