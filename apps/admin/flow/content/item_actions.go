@@ -43,9 +43,7 @@ func (pb *itemPages) itemActions(item signage.Item) (all []screen.Item) {
 	ref := item.Ref()
 
 	all = append(all, pb.button("why", func() { pb.playlist.openWhy(item) }))
-	if wasEverPublished := item.Switched != 0; wasEverPublished && !pb.office.env.IsEditorComputer { // such a computer gets no plays
-		all = append(all, pb.Button("plays", phrase.T("screens.page.plays"), func() { pb.out.request(section.OpenPlays(item.ID)) }))
-	}
+	all = append(all, pb.playsButton(item)...)
 	all = append(all, pb.copyActions(item)...)
 	if pb.approval.isUpForDecision(item) {
 		all = append(all, pb.withdrawal(item)...) // other items have it among their buttons
@@ -60,6 +58,15 @@ func (pb *itemPages) itemActions(item signage.Item) (all []screen.Item) {
 		all = append(all, pb.button("consent_withdrawn", pb.list.askToErase))
 	}
 	return all
+}
+
+// playsButton returns the link to an item's proof of play, or nil if there can be none. An editor's
+// computer gets no plays.
+func (pb *itemPages) playsButton(item signage.Item) []screen.Item {
+	if wasEverPublished := item.Switched != 0; !wasEverPublished || pb.office.env.IsEditorComputer {
+		return nil
+	}
+	return []screen.Item{pb.Button("plays", phrase.T("screens.page.plays"), func() { pb.out.request(section.OpenPlays(item.ID)) })}
 }
 
 // command returns a button that sends a command about an item, or nil if the user may not send it.

@@ -87,6 +87,7 @@ func (pb *itemPages) details(item listItem) []screen.Item {
 		pb.editButton(item.Item)
 		return nil
 	}
+	pb.Actions("plays_link", pb.playsButton(item.Item)...)
 	pb.itemButtons(item.Item)
 	return pb.itemActions(item.Item)
 }

@@ -102,6 +102,7 @@ func TestAnItemLeadsToItsOwnPlays(t *testing.T) {
 
 	w.SignIn(contenttest.Editor)
 	w.Pick("items", "Koncert")
+	equal(t, "linked in the details", hasBlock(w, "plays_link"), true)
 	w.Press("plays")
 	rows := rowsIn(w, "table")
 	equal(t, "subject, first day and rows", []any{w.Model.Page().Subtitle.Literal, fieldValue(w, "from"), len(rows)}, []any{"Koncert", "1.09.2026", 2})
