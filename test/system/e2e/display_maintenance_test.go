@@ -26,7 +26,7 @@ func TestAnUprightScreenIsSetUpAndLookedAfter(t *testing.T) {
 // looksAfter fetches a screen's picture, dims it, darkens it and restarts it.
 func (n *newcomer) looksAfter(screen *newcomer) {
 	n.t.Helper()
-	n.sees(label.Of("screens.page.plays"), "ctrl+e")
+	n.sees(label.Of("screens.page.sources"), "ctrl+e")
 	n.sees("Koncert")
 	n.points(label.Of("attention.do_computer"))
 	n.sees(label.Of("computers.fact_seen"))
@@ -88,7 +88,7 @@ func (n *newcomer) provesPlaysOfDeleted(title string) {
 	n.presses("End", "Return") // by keys, which need not aim while news of the restart change the page
 	n.sees(label.Of("editor.done.delete"))
 
-	n.sees(label.Of("screens.page.plays"), "ctrl+e")
+	n.sees(label.Of("screens.page.sources"), "ctrl+e")
 	n.presses("F7")
 	n.sees(label.Of("plays.head_cut"))
 	n.sees(title)
