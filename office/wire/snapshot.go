@@ -66,7 +66,7 @@ func versionOf(s *office.State) byte {
 		return versionWithBookings
 	case !s.People.Empty():
 		return versionWithPeople
-	case len(s.History.Sealed) > 0:
+	case len(s.History.Sealed) > 0 || s.History.StatisticsBegin != "":
 		return versionWithHistory
 	case s.Machines.Founded():
 		return versionWithRegister
