@@ -196,7 +196,7 @@ func (f *absenceFilter) datedAbsences(first calendar.Date, count int, today cale
 			i := slices.IndexFunc(list, func(o CalendarEntry) bool { return isSameAbsence(&o, &e) })
 			// For an absence that is not listed yet, i is -1 and has no date in the map.
 			continues := unbrokenUntil[i] == day.Date.AddDays(-1)
-			wouldBeOpen := day.Date == today || f.isOpenDuring(day, fullyStaffed, &e)
+			wouldBeOpen := day.Date == today || f.isOpenDuring(day, fullyStaffed, &e) || day.coversPublicAbsence(&e)
 			if !wouldBeOpen && !continues {
 				continue
 			}
@@ -228,6 +228,13 @@ func (f *absenceFilter) withPublic(d Day) Day {
 		}
 	}
 	return d
+}
+
+// coversPublicAbsence reports whether e names a stand-in for a desk whose absence without an end is public. Residents
+// notice that even on a closed day, on which they would otherwise read that the service has no day of return.
+func (d Day) coversPublicAbsence(e *CalendarEntry) bool {
+	isPublicAtDesk := func(other dayEntry) bool { return other.order < 0 && other.Who.Desks[0] == e.Who.Desks[0] }
+	return len(e.StandIns) > 0 && slices.ContainsFunc(d.entries, isPublicAtDesk)
 }
 
 // isPrivateAbsence reports whether an entry is an absence, and not one that withPublic has added.
