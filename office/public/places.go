@@ -209,11 +209,7 @@ func OwnRoomOn(p *plan.Plan, day plan.Day, desk plan.Desk) string {
 // empty, it uses the desk's own room.
 func ownRoomFor(p *plan.Plan, day plan.Day, desk plan.Desk, id plan.ServiceID) string {
 	room := day.LocationFor(desk, id).Room
-	hasMoves := slices.ContainsFunc(day.Entries(), func(e *plan.CalendarEntry) bool { return e.Room != "" || e.Address != "" })
 	isInRoom := func(other *plan.Desk) bool {
-		if !hasMoves && other.Room != "" { // a quick answer, since every call on a board asks about every desk
-			return other.Room == room
-		}
 		if day.DeskLocation(*other).Room == room {
 			return true
 		}
