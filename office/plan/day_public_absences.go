@@ -175,8 +175,9 @@ func isSameAbsence(a, b *CalendarEntry) bool {
 }
 
 // datedAbsences returns the absences that are not in f.public, cut to the days on which residents notice them. A range neither
-// begins nor ends on a day that is closed anyway. Today always counts as open, since staff may open it by hand. Days in a
-// row form one range, since splitting it would give away the date of somebody else's absence.
+// begins nor ends on a day that is closed anyway, unless its stand-in covers a public absence. Today always counts as open,
+// since staff may open it by hand. Days in a row form one range, since splitting it would give away the date of somebody
+// else's absence.
 //
 // For example, a service's only desk is away from a Saturday until the Sunday 15 days later. The result is one range, from
 // the first Monday to the last Friday.
